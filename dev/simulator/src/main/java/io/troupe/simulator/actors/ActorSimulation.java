@@ -3,8 +3,6 @@ package io.troupe.simulator.actors;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Group;
 import io.troupe.actors.Troupe;
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.simulator.InvariantViolation;
@@ -38,7 +36,6 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
   private final ActorOperator operator;
   private final AppliedOrder order = new AppliedOrder();
   private final Map<NodeId, RandomGenerator> randoms = new HashMap<>();
-  private int level = 1;
 
   ActorSimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
     super(
@@ -60,12 +57,6 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
     if (scenario.plan().equals(scenario.onOwnDisks().plan())) { // an old copy may lose commits
       checkEvidence();
     }
-  }
-
-  /** Has the nodes look for old copies of disks, as those of a store do (I75). */
-  ActorSimulation atNewestLevel() {
-    level = Compatibility.NEWEST;
-    return this;
   }
 
   private static String voters(int count) {
@@ -91,7 +82,6 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
     RandomGenerator random =
         randoms.computeIfAbsent(
             node, id -> new Seed(scenario.recipe().seed()).stream("snapshots of " + id));
-    ReplicaHost.get(system).compatibility().require(level);
     return Troupe.get(system).start(SwapMachine.group(NAME, node, order, random));
   }
 

@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.internal.proto.rows.CallPause;
 import io.troupe.sharding.internal.proto.rows.Delivery;
@@ -43,9 +42,6 @@ final class CallDeadlines {
 
   /** When each call without a failure was stored, by the number of its row. */
   private final Map<Long, Clocks.Moment> untried = new HashMap<>();
-
-  /** The numbers of rows that were stored at a level at which a row does not count named pauses. */
-  private final Set<Long> withoutCounts = new HashSet<>();
 
   CallDeadlines(StoreSimulation world) {
     this.world = world;
@@ -96,9 +92,6 @@ final class CallDeadlines {
   }
 
   private void stored(Delivery row) {
-    if (!world.supports(Feature.SEEDS_AND_GROUPS)) {
-      withoutCounts.add(row.getId().getNumber());
-    }
     if (row.getFailures() == 0) {
       untried.putIfAbsent(row.getId().getNumber(), world.evidence().clocks().now());
       return;
@@ -116,7 +109,6 @@ final class CallDeadlines {
     }
     CallPause pause = row.getCall().getPause();
     if (pause.getNamedPauses() + pause.getWithoutAttempt() == 0
-        && !withoutCounts.contains(row.getId().getNumber())
         && pause.getSince() > 0
         && !world.wasTimeOfDaySet()) {
       long millis = row.getNextAttempt() - pause.getSince();

@@ -1,7 +1,5 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.actors.spi.Feature;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.DurableEffects;
@@ -241,9 +239,7 @@ final class CallWorkload implements Workload {
       }
       long number = ++lastNumber;
       String origin = cause.isEmpty() ? "order " + number : cause;
-      if (world.supports(Feature.SEEDS_AND_GROUPS)) {
-        origins.put(number, origin);
-      }
+      origins.put(number, origin);
       if (line.verb() == Verb.CALL) {
         CallKind kind = CallKind.valueOf(line.text());
         calls.put(number, new CallRecord(number, kind, id, origin, world.timeOfDayMillis(node)));
@@ -343,12 +339,9 @@ final class CallWorkload implements Workload {
     }
   }
 
-  /** A store that crashes while it is founded has no rows until its level has risen. */
   private void steerSome(NodeProcess at) {
-    if (ReplicaHost.get(at.system()).compatibility().supports(Feature.ROWS)) {
-      StuckDeliveries.readAll(at.system(), DeliveryFilter.ALL, Optional.empty(), 3)
-          .ifPresent(page -> page.thenAccept(it -> it.items().forEach(row -> steer(at, row))));
-    }
+    StuckDeliveries.readAll(at.system(), DeliveryFilter.ALL, Optional.empty(), 3)
+        .ifPresent(page -> page.thenAccept(it -> it.items().forEach(row -> steer(at, row))));
   }
 
   private void steer(NodeProcess at, StoredDelivery row) {

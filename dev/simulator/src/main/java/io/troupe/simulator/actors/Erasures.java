@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.proto.store.Reply;
@@ -43,7 +42,7 @@ final class Erasures {
   /** Returns false if the node cannot erase yet. */
   private boolean send(NodeProcess at, Erasure erasure) {
     Shard shard = at.shards().map(shards -> shards.of(erasure.id)).orElse(null);
-    if (shard == null || !shard.supports(Feature.ROWS)) {
+    if (shard == null) {
       return false;
     }
     step(shard, erasure);

@@ -12,32 +12,32 @@ import org.jspecify.annotations.Nullable;
 
 /** A part that a run of the store has or lacks. Each draws from a random stream of its own. */
 enum Ingredient {
-  // Workloads, with the lowest compatibility level at which their promises hold.
-  REGISTERS(25, 2),
-  READERS(10, 2, REGISTERS),
-  LATE_TYPES(12, 2),
-  PLUGINS(15, 2),
-  LEDGERS(30, 3),
-  QUERIES(50, 2),
-  TRANSFERS(30, 4, LEDGERS),
-  CALLS(30, 5, LEDGERS),
-  VIEWS(30, 4, LEDGERS),
-  FAN_IN(10, 4),
-  LEASES(15, 3),
-  PROJECTIONS(15, 3),
-  MENDS(15, 4),
-  BAD_RELEASE(12, 2),
-  RESIDENTS(12, 2),
-  BACKUPS(20, 2),
+  // Workloads.
+  REGISTERS(25),
+  READERS(10, REGISTERS),
+  LATE_TYPES(12),
+  PLUGINS(15),
+  LEDGERS(30),
+  QUERIES(50),
+  TRANSFERS(30, LEDGERS),
+  CALLS(30, LEDGERS),
+  VIEWS(30, LEDGERS),
+  FAN_IN(10),
+  LEASES(15),
+  PROJECTIONS(15),
+  MENDS(15),
+  BAD_RELEASE(12),
+  RESIDENTS(12),
+  BACKUPS(20),
   /** Scheduled backups, whose chains overlap. */
-  SCHEDULE(30, 4, BACKUPS),
+  SCHEDULE(30, BACKUPS),
 
   // Operators.
   DRAINS(50),
   REPLICA_CHANGES(12),
   RESTORE(25),
-  ENCRYPTION(30, 5),
-  /** The nodes begin below the newest compatibility level, and are upgraded one by one. */
+  ENCRYPTION(30),
+  /** The nodes begin at the oldest compatibility level, and are upgraded one by one. */
   UPGRADE(25),
   /** The nodes begin with different versions of the view, or without the view. */
   RELEASES(50),
@@ -46,9 +46,9 @@ enum Ingredient {
   SHORT_FAULTS(75),
   OUTAGES(30),
   /** Each outage leaves connections that do not deliver. */
-  TCP(10, 1, OUTAGES),
+  TCP(10, OUTAGES),
   WRONG_TIME(20),
-  FULL_DISKS(10, 5),
+  FULL_DISKS(10),
   /** An outage that outlasts the receipts of sends and of automatic keys. */
   LONG_OUTAGE(12),
   /** A node stays down until the other nodes have served all clients. */
@@ -70,20 +70,14 @@ enum Ingredient {
   SHUFFLED_TURNS(50);
 
   private final int percent;
-  private final int level;
   private final @Nullable Ingredient needed;
 
   Ingredient(int percent) {
-    this(percent, 1);
+    this(percent, null);
   }
 
-  Ingredient(int percent, int level) {
-    this(percent, level, null);
-  }
-
-  Ingredient(int percent, int level, @Nullable Ingredient needed) {
+  Ingredient(int percent, @Nullable Ingredient needed) {
     this.percent = percent;
-    this.level = level;
     this.needed = needed;
   }
 
@@ -147,9 +141,5 @@ enum Ingredient {
 
   String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
-  int level() {
-    return level;
   }
 }

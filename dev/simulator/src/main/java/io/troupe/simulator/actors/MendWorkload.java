@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
@@ -160,7 +159,6 @@ final class MendWorkload implements Workload {
 
   private void withStatus(NodeProcess at, String id, Consumer<MendStatus> next) {
     shardOf(at, id)
-        .filter(shard -> shard.supports(Feature.MENDS))
         .map(shard -> shard.read(statusOf(id)))
         .ifPresent(read -> read.thenAccept(page -> soon(at, () -> next.accept(statusIn(page)))));
   }

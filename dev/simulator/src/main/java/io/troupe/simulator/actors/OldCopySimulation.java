@@ -8,7 +8,6 @@ import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
 import io.troupe.actors.Troupe;
-import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.OldCopies;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
@@ -101,7 +100,6 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
 
   @Override
   Group<String, String, String> start(NodeId node, ActorSystem<?> system) {
-    ReplicaHost.get(system).compatibility().require(Compatibility.NEWEST);
     return Troupe.get(system)
         .start(ReplicatedGroup.of(NAME, Text::new, Codec.utf8(), Codec.utf8(), Codec.utf8()));
   }

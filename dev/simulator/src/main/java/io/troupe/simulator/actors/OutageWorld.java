@@ -2,7 +2,7 @@ package io.troupe.simulator.actors;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
@@ -221,9 +221,10 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
         .filter(Shard::isHere);
   }
 
-  final boolean supports(Feature feature) {
+  final boolean isAtNewestLevel() {
     return processes().stream()
-        .allMatch(it -> ReplicaHost.get(it.system()).compatibility().supports(feature));
+        .allMatch(
+            it -> ReplicaHost.get(it.system()).compatibility().level() == Compatibility.NEWEST);
   }
 
   /** Returns a process that is not paused, if there is one. */

@@ -1,7 +1,5 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.actors.spi.Feature;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.HostTerm;
@@ -67,7 +65,7 @@ final class Readers {
                     })));
   }
 
-  /** An entity has recovered, having started when shards knew guests. */
+  /** Notes that an entity has recovered. */
   void recovered(String entityId, StoreNode store, HostTerm entity) {
     writers.put(entityId, new Writer(store, entity.term()));
   }
@@ -80,9 +78,7 @@ final class Readers {
   private void read() {
     ActorNode.Life<?> life = world.anyNode(random).life();
     int register = random.nextInt(EntityClients.ENTITIES);
-    if (life == null
-        || !writers.containsKey(String.valueOf(register))
-        || !knowsGuests(life.system())) {
+    if (life == null || !writers.containsKey(String.valueOf(register))) {
       return;
     } else if (random.nextBoolean()) {
       life.system()
@@ -95,10 +91,6 @@ final class Readers {
           .entityRefFor(TYPE, String.valueOf(random.nextInt(3)))
           .tell(String.valueOf(register));
     }
-  }
-
-  static boolean knowsGuests(ActorSystem<?> system) {
-    return ReplicaHost.get(system).compatibility().supports(Feature.NAMED_CLAIMANTS);
   }
 
   private Behavior<String> reader(int register, String kind, BooleanSupplier isOver) {

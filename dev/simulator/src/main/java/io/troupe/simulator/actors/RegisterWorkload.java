@@ -79,7 +79,6 @@ final class RegisterWorkload implements Workload {
     private final HostTerm term;
     private final Boot boot;
     private final ActorRef<String> clientsHere;
-    private final boolean knowsGuests;
     private boolean hasBegun;
 
     private Place(String entity, ActorRef<?> self, Boot boot, ActorRef<String> clientsHere) {
@@ -87,7 +86,6 @@ final class RegisterWorkload implements Workload {
       this.term = HostTerm.of(self.path()).orElseThrow();
       this.boot = boot;
       this.clientsHere = clientsHere;
-      this.knowsGuests = Readers.knowsGuests(boot.system());
     }
 
     /** I30: once it has begun to run elsewhere, an entity begins nothing here. */
@@ -103,9 +101,7 @@ final class RegisterWorkload implements Workload {
         newest.put(entity, this);
         StoreNode store = StoreNode.get(boot.system());
         lateRequests.recovered(RegisterEntity.KEY.name() + "|" + entity, store, term);
-        if (knowsGuests) {
-          readers.recovered(entity, store, term);
-        }
+        readers.recovered(entity, store, term);
       }
       Place now = newest.getOrDefault(entity, this);
       if (runsOnce && now != this) {

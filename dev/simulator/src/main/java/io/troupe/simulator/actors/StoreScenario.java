@@ -78,10 +78,7 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
   private static Config furtherSettings(Set<Ingredient> has, Seed seed) {
     Map<String, Object> settings = new TreeMap<>();
     if (has.contains(Ingredient.UPGRADE)) {
-      int least = has.stream().mapToInt(Ingredient::level).max().orElseThrow();
-      settings.put(
-          "troupe.compatibility.max-level",
-          seed.stream("level").nextInt(least, Compatibility.NEWEST));
+      settings.put("troupe.compatibility.max-level", Compatibility.OLDEST);
     }
     if (has.contains(Ingredient.SMALL_LIMITS) && seed.stream("caches").nextBoolean()) {
       settings.put("troupe-simulation.heap", "128 MiB");

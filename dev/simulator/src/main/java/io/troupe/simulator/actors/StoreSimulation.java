@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
@@ -26,7 +25,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -187,7 +185,7 @@ class StoreSimulation extends OutageWorld {
   }
 
   private void undergo(Outage outage) {
-    if (has(Ingredient.RESTORE) && supports(Feature.BACKUPS)) {
+    if (has(Ingredient.RESTORE)) {
       backups.take(path("restore").toUri(), false);
     }
     noteFault();
@@ -229,7 +227,7 @@ class StoreSimulation extends OutageWorld {
           .ifPresent(this::update);
       pass(BURST);
     }
-    await("the level does not rise", () -> Stream.of(Feature.values()).allMatch(this::supports));
+    await("the level does not rise", this::isAtNewestLevel);
     settle();
   }
 

@@ -28,8 +28,7 @@ public enum ActorSimulations implements Simulation {
     long seed = recipe.seed();
     return switch (this) {
       case GROUP -> new ActorSimulation(ActorScenario.draw(recipe), trace);
-      case OWN_DISKS ->
-          new ActorSimulation(ActorScenario.draw(recipe).onOwnDisks(), trace).atNewestLevel();
+      case OWN_DISKS -> new ActorSimulation(ActorScenario.draw(recipe).onOwnDisks(), trace);
       case OLD_COPIES -> new OldCopySimulation(recipe, trace);
       case REPAIRS -> new RepairSimulation(new RepairScenario(recipe), trace);
       case STOPS -> new StopSimulation(recipe, trace);
