@@ -29,8 +29,7 @@ class LeftOutFieldsTest {
       for (int day = 0; day < 3; day++) {
         CommandDigests.ofFields(
             new Booking("anna", new Timestamp(day), node.system().ignoreRef()),
-            new FirstValues().ofKey("key"),
-            5);
+            new FirstValues().ofKey("key"));
       }
     } finally {
       log.detachAppender(lines);

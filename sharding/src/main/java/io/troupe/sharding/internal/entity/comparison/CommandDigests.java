@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.entity.comparison;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.FieldsDigest;
@@ -103,6 +102,7 @@ public final class CommandDigests {
   private static final Rule PRESENT =
       new Rule(CommandValues::of, 5, new ClassHashes(CommandDigests::hashOfDefinition));
 
+  /** Makes no new digests. Stored receipts may have one of this rule. */
   private static final Rule OF_LEVEL_4 =
       new Rule(
           (command, _) -> valuesAtLevel4(command), 0, new ClassHashes(CommandDigests::hashOfFile));
@@ -129,18 +129,8 @@ public final class CommandDigests {
     return CommandDigest.newBuilder().setGiven(Fingerprints.ofBytes(fingerprint)).build();
   }
 
-  /**
-   * Nodes of level 4 can compare only with digests of their own rule. Below that level no digest is
-   * stored, unless the level rises while the command is on its way, as in a new store.
-   *
-   * @param level of compatibility, on the node that asks
-   */
-  public static CommandDigest ofFields(Object command, FirstValues.OfKey firstValues, int level) {
-    Rule rule =
-        Feature.COMMAND_DIGESTS.isIn(level) && !Feature.DIGESTS_OF_ALL_FIELDS.isIn(level)
-            ? OF_LEVEL_4
-            : PRESENT;
-    return CommandDigest.newBuilder().setFields(rule.digestOf(command, firstValues)).build();
+  public static CommandDigest ofFields(Object command, FirstValues.OfKey firstValues) {
+    return CommandDigest.newBuilder().setFields(PRESENT.digestOf(command, firstValues)).build();
   }
 
   /**

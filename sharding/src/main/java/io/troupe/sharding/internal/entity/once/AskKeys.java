@@ -1,8 +1,5 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.Feature;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AlreadyHandledException;
 import io.troupe.sharding.AskInterruptedException;
@@ -47,12 +44,10 @@ public final class AskKeys {
   private final ExecutionContext usersCode;
   private final boolean isAlone;
   private final ClassLoader release;
-  private final Compatibility compatibility;
   private final FirstValues firstValues = new FirstValues();
 
   public AskKeys(ActorSystem<?> system, NodeRun run) {
     this.run = run;
-    this.compatibility = ReplicaHost.get(system).compatibility();
     this.release = system.dynamicAccess().classLoader();
     this.codec = new PayloadCodec(system.classicSystem());
     this.serializers = new Serializers(system);
@@ -94,11 +89,9 @@ public final class AskKeys {
           .setDigest(
               key.get()
                   .digest()
-                  .orElseGet(() ->
-                      CommandDigests.ofFields(command, to.firstValues(), compatibility.level())));
+                  .orElseGet(() -> CommandDigests.ofFields(command, to.firstValues())));
       key.get()
           .call()
-          .filter(any -> compatibility.supports(Feature.SEEDS_AND_GROUPS))
           .ifPresent(
               call -> keying.setSeed(call.seed()).setPauseMillis(call.longestPause().toMillis()));
     } else {

@@ -97,14 +97,14 @@ class CommandDigestsTest {
     return release.loadClass(name).getConstructor(long.class).newInstance(cents);
   }
 
-  private static CommandDigest digestOf(Object command, int level) {
-    return CommandDigests.ofFields(command, new FirstValues().ofKey("key"), level);
+  private static CommandDigest digestOf(Object command) {
+    return CommandDigests.ofFields(command, new FirstValues().ofKey("key"));
   }
 
-  private static boolean isRefused(CommandDigest first, Object later, int level) {
+  private static boolean isRefused(CommandDigest first, Object later) {
     return CommandDigests.differ(
         first,
-        digestOf(later, level),
+        digestOf(later),
         later,
         new FirstValues().ofKey("key"),
         later.getClass().getClassLoader());
@@ -119,37 +119,34 @@ class CommandDigestsTest {
         compile("-g:none", "// Pays in.\n@Deprecated\n" + CHECKED.replace("MEMBERS", TWO + ONE));
     ClassLoader changed =
         compile("-g", CHECKED.replace("MEMBERS", ONE + TWO).replace("1000 -> 7", "30 -> 7"));
-    CommandDigest first = digestOf(command(before, "shop.Deposit", 30), 5);
+    CommandDigest first = digestOf(command(before, "shop.Deposit", 30));
 
-    assertThat(isRefused(first, command(reworded, "shop.Withdraw", 500), 5)).isTrue();
-    assertThat(isRefused(first, command(reworded, "shop.Deposit", 60), 5)).isTrue();
-    assertThat(isRefused(first, command(reworded, "shop.Deposit", 30), 5)).isFalse();
-    assertThat(isRefused(first, command(changed, "shop.Deposit", 30), 5)).isFalse();
+    assertThat(isRefused(first, command(reworded, "shop.Withdraw", 500))).isTrue();
+    assertThat(isRefused(first, command(reworded, "shop.Deposit", 60))).isTrue();
+    assertThat(isRefused(first, command(reworded, "shop.Deposit", 30))).isFalse();
+    assertThat(isRefused(first, command(changed, "shop.Deposit", 30))).isFalse();
   }
 
   @Test
-  void receipts_of_the_last_release_keep_their_replies_and_their_refusals() throws Exception {
+  void stored_receipts_of_level_4_keep_their_replies_and_their_refusals() throws Exception {
     ClassLoader release = releasedClasses();
 
-    for (int level = 4; level <= 5; level++) {
-      for (String name : released.keySet()) {
-        assertThat(isRefused(released.get(name).getDigest(), command(release, name, 30), level))
-            .as("a repeat of %s at level %s", name, level)
-            .isFalse();
-      }
-      CommandDigest deposit = released.get("shop.Deposit").getDigest();
-      assertThat(isRefused(deposit, command(release, "shop.Deposit", 60), level)).isTrue();
-      assertThat(isRefused(deposit, command(release, "shop.Order", 30), level)).isTrue();
+    for (String name : released.keySet()) {
+      assertThat(isRefused(released.get(name).getDigest(), command(release, name, 30)))
+          .as("a repeat of %s", name)
+          .isFalse();
     }
+    CommandDigest deposit = released.get("shop.Deposit").getDigest();
+    assertThat(isRefused(deposit, command(release, "shop.Deposit", 60))).isTrue();
+    assertThat(isRefused(deposit, command(release, "shop.Order", 30))).isTrue();
   }
 
   @Test
-  void beside_nodes_of_the_last_release_a_node_makes_their_very_receipts() throws Exception {
+  void a_command_has_the_fingerprint_of_its_stored_receipt() throws Exception {
     ClassLoader release = releasedClasses();
 
     for (String name : released.keySet()) {
       Object command = command(release, name, 30);
-      assertThat(digestOf(command, 4)).isEqualTo(released.get(name).getDigest());
       assertThat(Fingerprints.fingerprintOf(command))
           .isEqualTo(released.get(name).getFingerprint());
     }
@@ -165,9 +162,7 @@ class CommandDigestsTest {
             command(release, "shop.Order", 30),
             Map.of("a", List.of(1L, Optional.of(new byte[] {2}), scala.Option.apply(true))));
     List<String> lines =
-        commands.stream()
-            .map(it -> HexFormat.of().formatHex(digestOf(it, 5).toByteArray()))
-            .toList();
+        commands.stream().map(it -> HexFormat.of().formatHex(digestOf(it).toByteArray())).toList();
     if (Boolean.getBoolean("tests.golden.write") && Files.notExists(LEVEL_5)) {
       Files.write(LEVEL_5, lines);
     }

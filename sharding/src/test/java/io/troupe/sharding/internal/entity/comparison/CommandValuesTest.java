@@ -341,11 +341,11 @@ class CommandValuesTest {
 
   private static boolean isRefused(Object first, Runnable between, Object later) {
     FirstValues.OfKey node = new FirstValues().ofKey("key");
-    CommandDigest stored = CommandDigests.ofFields(first, node, 5);
+    CommandDigest stored = CommandDigests.ofFields(first, node);
     between.run();
     return CommandDigests.differ(
         stored,
-        CommandDigests.ofFields(later, node, 5),
+        CommandDigests.ofFields(later, node),
         later,
         node,
         CommandValuesTest.class.getClassLoader());
