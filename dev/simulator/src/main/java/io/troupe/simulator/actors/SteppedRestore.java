@@ -130,11 +130,6 @@ final class SteppedRestore implements Destination, Replicas {
   }
 
   @Override
-  public int level() {
-    return real.level();
-  }
-
-  @Override
   public CompletionStage<LoadStatus> status(int shard) {
     return answered(world, real.status(shard));
   }

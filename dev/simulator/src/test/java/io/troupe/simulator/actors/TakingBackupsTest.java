@@ -268,27 +268,6 @@ class TakingBackupsTest extends StoreSteps {
     assertThat(Backups.list(target(), kept, why -> {})).filteredOn(Backup::isFull).hasSize(1);
   }
 
-  @Test
-  @OwnWorld
-  void with_a_key_nothing_is_written_while_a_node_of_an_earlier_release_may_run()
-      throws IOException {
-    Path keys = directory.resolve("keys.json");
-    Backups.createKeyFile(keys);
-    run(
-        3,
-        "troupe.compatibility.max-level = 3\n"
-            + schedule("interval = 1s, key-file = \"" + keys + "\""),
-        () -> {
-          put(0, "id", 1);
-          world.pass(Duration.ofSeconds(10));
-          assertThat(problems(1))
-              .singleElement()
-              .asString()
-              .contains("encrypted backups need compatibility level 4");
-          assertThat(Path.of(target())).doesNotExist();
-        });
-  }
-
   private String schedule(String settings) {
     return "troupe.sharding.backup { target = \"%s\", %s }".formatted(target(), settings);
   }
@@ -342,13 +321,6 @@ class TakingBackupsTest extends StoreSteps {
           assertThat(BackupModule.backupsOf(world.system(0)).ageOfLastGood()).isPresent();
           assertThat(listed()).isEmpty();
         });
-  }
-
-  @Test
-  @Tag("soak")
-  @Given(settings = "troupe.compatibility.max-level = 1")
-  void a_backup_is_refused_below_level_2() {
-    requireRefused(begin(0, progress -> {}), "troupe.compatibility.max-level");
   }
 
   @Test

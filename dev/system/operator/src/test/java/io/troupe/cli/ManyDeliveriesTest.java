@@ -88,17 +88,6 @@ class ManyDeliveriesTest {
   }
 
   @Test
-  void below_level_5_the_oldest_are_listed_and_a_filter_is_refused() {
-    start("troupe.compatibility.max-level = 4");
-    tell("anna", "send,Gone,a,1");
-    tell("anna", "send,Gone,b,2");
-    until("both are stuck", () -> run("deliveries").out(), it -> it.contains("2 shown\n"));
-
-    assertThat(run("deliveries --limit 1").done()).contains("more").doesNotContain("--after");
-    assertThat(run("drop-stuck --type Gone --yes").failed(1)).contains("level 5");
-  }
-
-  @Test
   void nothing_is_dropped_from_a_list_that_is_unfiltered_or_incomplete() {
     String one = "'deliveries':[{'persistenceId':'A|a','number':'7','timer':'x'}]";
     for (String page : List.of("{%s}", "{%s,'next':null,'silentShards':[4]}")) {

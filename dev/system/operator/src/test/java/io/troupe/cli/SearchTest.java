@@ -349,13 +349,12 @@ class SearchTest {
   }
 
   @Test
-  void each_of_three_nodes_finds_entities_below_level_7_and_starts_none(@TempDir Path directory) {
+  void each_of_three_nodes_finds_entities_and_starts_none(@TempDir Path directory) {
     AtomicInteger starts = new AtomicInteger();
     try (Rig cluster =
         Rig.of(3, directory)
             .settings(
                 """
-                troupe.compatibility.max-level = 6
                 troupe.sharding.shards = 5
                 troupe.management.token = the-token-for-read
                 """)
@@ -384,8 +383,7 @@ class SearchTest {
           assertThat(idsIn(found.get("entities"))).hasSize(10);
         }
       }
-      assertThat(get(cluster.system(), "read", "entities", "prefix", "a").get("detail").asText())
-          .contains("level 7");
+
       assertThat(starts).hasValue(0);
     }
   }

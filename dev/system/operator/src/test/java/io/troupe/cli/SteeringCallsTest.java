@@ -14,7 +14,6 @@ import io.troupe.management.Logged;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.sharding.CallPolicy;
-import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Mend;
@@ -209,19 +208,6 @@ class SteeringCallsTest {
     DurableCall<Long, String> changed = DurableCall.of("charge", Long.class, String.class);
     assertThat(findings(release.withEntity(orders, EFFECTS).withCalls(changed)))
         .contains("takes only java.lang.Long");
-  }
-
-  @Test
-  void below_level_5_calls_cannot_be_steered() {
-    start("troupe.compatibility.max-level = 4");
-    done(admin().export(directory.resolve("all.jsonl"), progress -> {}));
-
-    assertThat(run("calls pause --all").failed(1)).contains("level 5");
-    assertThat(run("import --pause-calls " + directory + "/all.jsonl").failed(1))
-        .contains("level 5");
-    assertThat(get(admin().failCalls(List.of(new DeliveryName("Order|a", 1)))))
-        .asString()
-        .contains("level 5");
   }
 
   private static String findings(ReleaseRehearsal rehearsal) throws IOException {

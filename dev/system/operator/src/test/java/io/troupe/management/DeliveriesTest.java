@@ -148,19 +148,6 @@ class DeliveriesTest {
   }
 
   @Test
-  @Tag("full")
-  void a_store_below_level_3_has_none_and_says_why() {
-    try (Rig own = ManagedStores.alone(SETTINGS + "troupe.compatibility.max-level = 2").start()) {
-      ManagementClient old = new ManagementClient(own.system());
-
-      get(old, "/troupe/deliveries").assertRefused(409, "need compatibility level 3");
-      drop(old, "a", 1).assertRefused(409, "need compatibility level 3");
-      assertThat(get(old, "/troupe/entity/deliveries?type=Relay&id=a").json().get("deliveries"))
-          .isEmpty();
-    }
-  }
-
-  @Test
   @Tag("soak")
   void three_nodes_count_each_once_through_a_failover_and_name_the_shards_that_do_not_answer() {
     try (Rig cluster =

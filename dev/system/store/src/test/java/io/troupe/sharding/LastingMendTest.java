@@ -16,8 +16,10 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.spi.FailingEntity;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -222,20 +224,17 @@ class LastingMendTest {
   }
 
   @Test
-  void the_plan_asks_for_the_events_that_mends_without_a_list_have_taken_back() {
-    Path file = directory.resolve("level-5.jsonl");
-    try (Rig old = describe("old", "troupe.compatibility.max-level = 5").start()) {
-      MendingNode other = new MendingNode(old.system("node-1"));
-      for (int to : List.of(1, 3)) {
-        Stream.of("a", "X").forEach(line -> other.ask(Diaries.TYPE, "unlisted", line));
-        other.mend(Mend.toEvent("diary", to), "unlisted");
-        if (to == 1) { // the record of a single mend tells all
-          diaries.renameState("unlisted");
-          assertThat(other.mend(TO_FIRST, "unlisted").after()).isEqualTo("a");
-        }
-      }
-      done(other.admin().export(file, progress -> {}));
+  void the_plan_asks_for_the_events_that_mends_without_a_list_have_taken_back() throws IOException {
+    for (int to : List.of(1, 3)) {
+      write("listed", "a", "X");
+      node.mend(Mend.toEvent("diary", to), "listed");
     }
+    Path file = directory.resolve("without-list.jsonl");
+    done(node.admin().export(file, "diary", "listed", progress -> {}));
+    String listed = Files.readString(file);
+    assertThat(listed).contains("\"mends\":");
+    Files.writeString(
+        file, listed.replaceAll(",\"mends\":\\[[^]]*]", "").replace("|listed", "|unlisted"));
     done(node.admin().importFrom(file, progress -> {}));
     write("unlisted", "b");
     diaries.renameState("unlisted");

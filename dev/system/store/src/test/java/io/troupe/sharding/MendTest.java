@@ -322,7 +322,7 @@ class MendTest {
   }
 
   @Test
-  void a_mend_survives_an_increment_and_an_export_which_both_need_level_6() {
+  void a_mend_survives_an_increment_and_an_export() {
     node.write("restored", "abc");
     backUp("moved");
     node.mend(Mend.toEvent("account", 1), "restored");
@@ -343,13 +343,6 @@ class MendTest {
       }
       assertThat(other.refusal(Mend.fromBackup("account", target, Instant.MAX), "restored"))
           .contains("another store");
-    }
-    try (Rig older = describe("older", "troupe.compatibility.max-level = 3").start()) {
-      MendingNode other = new MendingNode(older.system("node-1"));
-      other.write("early", "a");
-      assertThat(other.refusal(DROP, "early")).contains("level 4");
-      assertThat(get(other.admin().importFrom(file, progress -> {})).toString())
-          .contains("Refused", "level 6");
     }
   }
 }

@@ -110,9 +110,7 @@ final class BackupLock {
         : steps.pause(PAUSE).thenApply(paused -> holderIn(state).isEmpty());
   }
 
-  /**
-   * Reports a good backup, and keeps the lock. Tries once, as more reports follow. Needs level 4.
-   */
+  /** Reports a good backup, and keeps the lock. Tries once, as more reports follow. */
   void report(BackupRun run, GoodBackup good) {
     ring.writeState(
         RingCommand.newBuilder()

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.backup;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.sharding.Backup;
@@ -136,25 +135,16 @@ final class BackupRunner {
 
   private CompletionStage<Taken> run(Request request) {
     return setup
-        .cuts()
-        .awaitLevel()
-        .thenCompose(reached -> setup.lock().take(setup.ids().getAsLong()))
+        .lock()
+        .take(setup.ids().getAsLong())
         .thenCompose(run -> {
           CompletionStage<Taken> taken =
-              awaitEncryption()
-                  .thenCompose(reached ->
-                      withTarget(request.target(), target -> take(run, request, target)));
+              withTarget(request.target(), target -> take(run, request, target));
           return taken
               .<EndBackup>handle((result, failure) -> end(run, request, result, failure))
               .thenCompose(setup.lock()::giveBack)
               .thenCompose(givenBack -> taken);
         });
-  }
-
-  private CompletionStage<Boolean> awaitEncryption() {
-    return setup.settings().keyFile().isPresent()
-        ? setup.cuts().await(Feature.ENCRYPTED_BACKUPS, "encrypted backups need")
-        : CompletableFuture.completedStage(true);
   }
 
   /** With a schedule, only backups to its target say how well the cluster is protected. */
@@ -235,9 +225,8 @@ final class BackupRunner {
       BackupRun run, Request request, Optional<Manifest> replaced) {
     BackupSettings settings = setup.settings();
     boolean isSameTarget = isOfSchedule(request.target());
-    if (settings.target().isEmpty()
-        || !setup.cuts().supports(Feature.OVERLAPPING_BACKUPS)
-        || (isSameTarget && replaced.isEmpty())) {
+    if (settings.target().isEmpty() || (isSameTarget && replaced.isEmpty())) {
+
       return Optional.empty();
     }
     return Optional.of(

@@ -94,7 +94,7 @@ final class BackupTask {
     this.settings = settings;
     this.cuts = cuts;
     this.steps = steps;
-    this.full = new FullBackup(order, settings, cuts, steps);
+    this.full = new FullBackup(order, settings, steps);
   }
 
   CompletionStage<Result> run() {

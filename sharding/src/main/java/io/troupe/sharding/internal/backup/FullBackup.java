@@ -2,11 +2,9 @@ package io.troupe.sharding.internal.backup;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.cut.Cut;
-import io.troupe.sharding.internal.backup.cut.Cuts;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
 import io.troupe.sharding.internal.backup.format.Checkpoints;
 import io.troupe.sharding.internal.backup.format.Manifests;
@@ -35,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Copies all records from one cut after the other, with a checkpoint after each. The changes of
  * each shard since its first cut then close the backup, which so holds the moment of the last cut
- * (I35). Below level 7, one cut gives all. One step runs at a time.
+ * (I35). One step runs at a time.
  */
 final class FullBackup {
 
@@ -49,15 +47,15 @@ final class FullBackup {
 
   private final BackupTask.Order order;
   private final BackupSettings settings;
-  private final Cuts cuts;
+
   private final Steps steps;
   private @Nullable Checkpoint last;
   private int beginnings = 1;
 
-  FullBackup(BackupTask.Order order, BackupSettings settings, Cuts cuts, Steps steps) {
+  FullBackup(BackupTask.Order order, BackupSettings settings, Steps steps) {
     this.order = order;
     this.settings = settings;
-    this.cuts = cuts;
+
     this.steps = steps;
   }
 
@@ -68,9 +66,9 @@ final class FullBackup {
 
   /** Copies from the next cut. After a failure, the next call goes on from the last checkpoint. */
   CompletionStage<PageCopy.Outcome> copy(DescribedCut from) {
-    boolean isResumable = cuts.supports(Feature.RESUMED_BACKUPS);
+
     CompletionStage<Optional<Checkpoint>> known =
-        isUnderWay() || !isResumable
+        isUnderWay()
             ? completedStage(Optional.ofNullable(last))
             : steps.blocking(() -> Checkpoints.find(order.target(), order.store()));
     return known
@@ -78,7 +76,7 @@ final class FullBackup {
             found -> found.map(it -> ifUsable(it, from.cut())).orElse(completedStage(found)))
         .thenCompose(usable -> {
           last = usable.orElse(null);
-          return steps.blocking(() -> new Round(from, usable.orElse(null), isResumable));
+          return steps.blocking(() -> new Round(from, usable.orElse(null)));
         })
         .thenCompose(Round::run);
   }
@@ -163,7 +161,7 @@ final class FullBackup {
   private final class Round {
     private final DescribedCut from;
     private final Cut cut;
-    private final boolean isResumable;
+
     private final List<ShardCopy> before;
     private final BackupWriter writer;
     private final PageCopy copy;
@@ -172,11 +170,10 @@ final class FullBackup {
     private final Map<Integer, Cut.Pages> records = new TreeMap<>();
 
     /** Blocks. */
-    private Round(DescribedCut from, @Nullable Checkpoint after, boolean isResumable)
-        throws IOException {
+    private Round(DescribedCut from, @Nullable Checkpoint after) throws IOException {
       this.from = from;
       this.cut = from.cut();
-      this.isResumable = isResumable;
+
       this.before =
           after != null ? after.getShardsList() : Collections.nCopies(cut.shards(), NOT_BEGUN);
       this.writer =
@@ -197,8 +194,7 @@ final class FullBackup {
       long bases = basesSinceFirstCut();
       order.listener().beforeCopy(writer, from.bases(), from.bases() - bases);
       Duration length = InterimIncrements.intervalAfter(bases, settings.cutInterval());
-      OptionalLong end =
-          isResumable ? OptionalLong.of(steps.nowNanos() + length.toNanos()) : OptionalLong.empty();
+      OptionalLong end = OptionalLong.of(steps.nowNanos() + length.toNanos());
       return copy.abandonIfFailed(
           copy.until(end, "copying shards", List.copyOf(records.values()))
               .thenCompose(isAll -> isAll ? close() : interrupt()));
@@ -261,11 +257,9 @@ final class FullBackup {
     }
 
     private CompletionStage<Boolean> addDecisions() {
-      return cuts.supports(Feature.LASTING_DECISIONS)
-          ? copy.all(
-              "listing the erasures of shards",
-              IntStream.range(0, cut.shards()).mapToObj(cut::decisions).toList())
-          : completedStage(true);
+      return copy.all(
+          "listing the erasures of shards",
+          IntStream.range(0, cut.shards()).mapToObj(cut::decisions).toList());
     }
   }
 }

@@ -51,7 +51,7 @@ record BackedUpEntities(Backup backup, Map<String, SavedEntity> byId) {
         .blocking(() -> catalog.chainTo(ofStore(store, choice.in(catalog, Optional.empty()))))
         .thenCompose(chain -> {
           BackedUpEntities entities =
-              new BackedUpEntities(Manifests.describe(chain.get(chain.size() - 1)), byId);
+              new BackedUpEntities(Manifests.describe(chain.getLast()), byId);
           Queue<Callable<Boolean>> pieces = new ArrayDeque<>();
           for (Manifest manifest : chain) {
             IntStream.range(0, manifest.getPiecesCount())

@@ -1,8 +1,5 @@
 package io.troupe.sharding.internal.mend;
 
-import static java.util.concurrent.CompletableFuture.completedStage;
-
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.ScratchFile;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.saved.SavedRecoveries;
@@ -50,9 +47,7 @@ public final class EntityHistory {
 
   /** Returns the mends on which the state of an entity rests, the oldest first. */
   public static CompletionStage<List<ListedMend>> mendsOf(Shard shard, String id) {
-    return shard.supports(Feature.MENDS)
-        ? StoredEntity.read(shard, id).thenApply(it -> it.mends().all())
-        : completedStage(List.of());
+    return StoredEntity.read(shard, id).thenApply(it -> it.mends().all());
   }
 
   /**
@@ -71,9 +66,7 @@ public final class EntityHistory {
         Regions.ifStarted(system)
             .flatMap(it -> it.behaviorsOf(type))
             .orElseThrow(() -> new Refusal(SavedRecoveries.NO_BEHAVIOR));
-    if (!shard.supports(Feature.MENDS)) {
-      throw new Refusal(Feature.MENDS.refusal("a recovered state needs"));
-    }
+
     Supplier<Behavior<?>> behavior = () -> behaviors.apply(id.substring(type.length() + 1));
     Steps steps = Steps.of(system);
     return steps

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.mend;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Refusal;
@@ -176,13 +175,16 @@ final class EntityPlan {
       throw new Refusal(
           "the store has a durable state of it, but its behavior is event sourced: deploy the"
               + " behavior that has written it");
-    } else if (request instanceof MendRequest.DropSnapshots drop) {
-      return dropSnapshots(present, drop.since());
-    } else if (request instanceof MendRequest.ToEvent to) {
-      return rewind(present, new Rewind(to.sequenceNr(), Optional.empty()));
-    } else if (request instanceof MendRequest.Undo) {
-      return undo(present);
     }
+    return switch (request) {
+      case MendRequest.DropSnapshots(Instant since) -> dropSnapshots(present, since);
+      case MendRequest.ToEvent to -> rewind(present, new Rewind(to.sequenceNr(), Optional.empty()));
+      case MendRequest.Undo _ -> undo(present);
+      case MendRequest.FromBackup _ -> fromBackup(present);
+    };
+  }
+
+  private CompletionStage<Outcome> fromBackup(Snapshot present) {
     SavedEntity saved = inBackup(SavedEntity::highest);
     return rewind(present, new Rewind(saved.highest(), Optional.of(saved)));
   }
@@ -350,7 +352,7 @@ final class EntityPlan {
     return first
         .thenCompose(start -> {
           if (start.getSequenceNr() < list.lastUnknown()) {
-            refuseFor(list.all().get(0));
+            refuseFor(list.all().getFirst());
           }
           requireEvents(start, last);
           return trials.load(start, start.getSequenceNr(), last, list);
@@ -402,7 +404,7 @@ final class EntityPlan {
   /** The state after the mend is recovered from the new snapshot's bytes, as the entity will do. */
   private CompletionStage<Outcome> saveSnapshot(
       Snapshot present, Rewind rewind, MendList list, boolean isAgain) {
-    ListedMend last = list.all().get(list.all().size() - 1);
+    ListedMend last = list.all().getLast();
     String note =
         (backup == null ? "" : "the state is from " + backupName() + ", and ")
             + eventsAfter(last.getTo(), last.getAt())
@@ -417,18 +419,11 @@ final class EntityPlan {
   }
 
   private MendEntity.Builder changeTo(Snapshot next) {
-    MendEntity.Builder change = MendEntity.newBuilder().setSnapshot(next.getState());
-    if (stored.shard().supports(Feature.LISTED_MENDS)) {
-      change.addAllMends(next.getMendsList());
-    }
-    if (next.getSequenceNr() == stored.newest()) {
-      return change;
-    } else if (!stored.shard().supports(Feature.MEND_HOLDS)) {
-      throw new Refusal(
-          "it has written since its lost mend, and to keep those events needs compatibility level"
-              + " 5: upgrade all nodes");
-    }
-    return change.setSnapshotAt(next.getSequenceNr());
+    MendEntity.Builder change =
+        MendEntity.newBuilder().setSnapshot(next.getState()).addAllMends(next.getMendsList());
+    return next.getSequenceNr() == stored.newest()
+        ? change
+        : change.setSnapshotAt(next.getSequenceNr());
   }
 
   private CompletionStage<Planned> replaceSnapshot(

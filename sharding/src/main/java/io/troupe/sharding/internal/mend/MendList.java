@@ -51,12 +51,12 @@ public record MendList(List<ListedMend> all) {
 
   /** Returns the event at which the last mend was made; 0 if there is none. */
   long end() {
-    return all.isEmpty() ? 0 : all.get(all.size() - 1).getAt();
+    return all.isEmpty() ? 0 : all.getLast().getAt();
   }
 
   /** Returns the last event of which the list cannot tell whether it counts; 0 if there is none. */
   long lastUnknown() {
-    return all.isEmpty() || all.get(0).hasTo() ? 0 : all.get(0).getAt();
+    return all.isEmpty() || all.getFirst().hasTo() ? 0 : all.getFirst().getAt();
   }
 
   boolean hasMendTo(long event) {

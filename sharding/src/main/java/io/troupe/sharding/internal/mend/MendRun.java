@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.mend;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.Mend;
@@ -111,9 +110,7 @@ public final class MendRun {
             .flatMap(it -> it.effectsOf(type))
             .filter(it -> it.kind() != DeclaredEffects.Kind.NONE)
             .orElse(null);
-    if (!shards.all().get(0).supports(Feature.MENDS)) {
-      throw new Refusal(Feature.MENDS.refusal("a mend needs"));
-    } else if (behaviors == null && regions.filter(it -> it.typeNames().contains(type)).isEmpty()) {
+    if (behaviors == null && regions.filter(it -> it.typeNames().contains(type)).isEmpty()) {
       throw new Refusal(
           "node %s has not started the entity type %s: check the name, or ask a node that has"
               .formatted(store.run().self(), Printable.of(type)));
@@ -211,9 +208,7 @@ public final class MendRun {
       Supplier<CompletionStage<Optional<Decision>>> again,
       Consumer<Decision> check) {
     StoredEntity stored = first.trials().stored();
-    if (!stored.shard().supports(Feature.MEND_HOLDS)) {
-      return writeWithRetries(completedStage(Optional.of(first)), again, check, 0);
-    }
+
     Hold hold = new Hold(stored, store.run().newRequest() | 1, steps);
     return hold.begin()
         .thenCompose(status -> {
@@ -383,18 +378,20 @@ public final class MendRun {
                       Optional.ofNullable(behaviors).map(of -> () -> of.apply(entityId)));
               return new EntityPlan(trials, request, backup)
                   .decide()
-                  .thenApply(outcome -> {
-                    if (outcome instanceof EntityPlan.Unchanged same) {
-                      unchanged.put(entityId, same.why());
-                      return Optional.empty();
-                    }
-                    return Optional.of(
-                        new Decision(
-                            entityId,
-                            trials,
-                            requireFits((Planned) outcome),
-                            versionOf(stored.status(), backup)));
-                  });
+                  .thenApply(outcome ->
+                      switch (outcome) {
+                        case EntityPlan.Unchanged(String why) -> {
+                          unchanged.put(entityId, why);
+                          yield Optional.empty();
+                        }
+                        case Planned planned ->
+                            Optional.of(
+                                new Decision(
+                                    entityId,
+                                    trials,
+                                    requireFits(planned),
+                                    versionOf(stored.status(), backup)));
+                      });
             },
             steps.executor());
   }

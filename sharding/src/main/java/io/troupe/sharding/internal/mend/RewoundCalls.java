@@ -35,7 +35,7 @@ final class RewoundCalls {
    * is an outcome, so the latest such calls are all named.
    */
   void addEarlier(long event, TimerChange call) {
-    if (made.size() >= maxNotes / 2 && made.get(0).event() < lastKept) {
+    if (made.size() >= maxNotes / 2 && made.getFirst().event() < lastKept) {
       made.remove(0);
     }
     add(new Made(event, call, false));

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Migration;
@@ -23,7 +22,6 @@ import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
 import io.troupe.sharding.internal.proto.migration.MigrationSource;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.Order;
 import java.io.IOException;
@@ -257,7 +255,6 @@ public final class MigrationJobs {
         progress -> {},
         job -> beginStoreIfAwaited(job, () -> true),
         (job, shards) -> {
-          awaitLevel(shards);
           MigrationStore records = new MigrationStore(gate, shards, store.run());
           boolean isEmpty = isEmpty(records);
           records.update(now -> {
@@ -280,10 +277,6 @@ public final class MigrationJobs {
             .blocking(check)
             .thenCompose(fits -> runner.beginStore(job, /* isForRestore= */ false))
         : CompletableFuture.completedStage(true);
-  }
-
-  private static void awaitLevel(Shards shards) {
-    Blocking.await(shards.all().get(0).await(Feature.MIGRATIONS, "a migration needs"));
   }
 
   private CompletionStage<AdminResult<Migration>> run(
@@ -311,7 +304,7 @@ public final class MigrationJobs {
           } else if (!store.shards().restoreGate().problems().isEmpty()) {
             throw new Refusal("this store waits for a restore, and takes no migration");
           }
-          awaitLevel(shards);
+
           MigrationStore records = new MigrationStore(gate, shards, store.run());
           try {
             work.run(records, job);

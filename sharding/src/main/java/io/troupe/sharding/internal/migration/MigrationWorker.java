@@ -394,17 +394,18 @@ final class MigrationWorker implements Runnable {
       throw new Refusal(
           "%s%s. %s, or go on with --leave-projections"
               .formatted(
-                  behind.get(0),
+                  behind.getFirst(),
                   behind.size() > 1 ? ", and %d more likewise".formatted(behind.size() - 1) : "",
                   fix));
     }
   }
 
   private static String textOf(Offset offset) {
-    if (offset instanceof Sequence number) {
-      return Long.toString(number.value());
-    }
-    return offset instanceof TimeBasedUUID uuid ? uuid.value().toString() : offset.toString();
+    return switch (offset) {
+      case Sequence number -> Long.toString(number.value());
+      case TimeBasedUUID uuid -> uuid.value().toString();
+      default -> offset.toString();
+    };
   }
 
   private ProjectionOffsets projections() {

@@ -104,7 +104,7 @@ record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords 
               .map(ends::get)
               .distinct()
               .toList();
-      if (reached.size() == 1 && reached.get(0) instanceof Sequence end) {
+      if (reached.size() == 1 && reached.getFirst() instanceof Sequence end) {
         way.statements()
             .add(
                 database

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.operator;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DeliveryName;
@@ -20,7 +19,6 @@ import io.troupe.sharding.internal.proto.rows.StoredCalls;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.rows.CallKinds;
 import io.troupe.sharding.spi.DeliveryFilter;
@@ -39,26 +37,15 @@ import org.slf4j.LoggerFactory;
 record CallSteering(ActorSystem<?> system, Job job, Shards shards) {
   private static final Logger LOG = LoggerFactory.getLogger(CallSteering.class);
 
-  static void requireLevel(Shards shards) {
-    if (!shards.all().get(0).supports(Feature.CALLS)) {
-      throw new Refusal(Feature.CALLS.refusal("this store has no calls, as they need"));
-    }
-  }
-
   /**
    * Each shard stores the pause, so that no leader can have a call and lack an earlier pause.
    *
    * @param kind empty for all
    */
   CompletionStage<Done> pause(Optional<String> kind, boolean resumes) {
-    Shard first = shards.all().get(0);
-    // A new cluster knows its level once a shard has answered.
-    CompletionStage<?> hasLevel =
-        first.supports(Feature.CALLS) ? completedStage(true) : first.loadStatus();
-    return hasLevel
-        .thenRun(() -> requireLevel(shards))
-        .thenCompose(any -> kind.map(this::requireKnown).orElse(completedStage(Done.getInstance())))
-        .thenCompose(any -> store(kind, resumes));
+    return kind.map(this::requireKnown)
+        .orElse(completedStage(Done.getInstance()))
+        .thenCompose(_ -> store(kind, resumes));
   }
 
   private CompletionStage<Done> store(Optional<String> kind, boolean resumes) {
@@ -123,7 +110,7 @@ record CallSteering(ActorSystem<?> system, Job job, Shards shards) {
    * Blocks.
    */
   long retry(String kind) {
-    requireLevel(shards);
+
     Blocking.await(requireKnown(kind));
     if (Blocking.await(storedCalls()).stream()
         .anyMatch(shard -> CallKinds.isPaused(shard.getPaused(), kind))) {

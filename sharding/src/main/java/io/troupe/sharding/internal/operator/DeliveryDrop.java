@@ -1,12 +1,10 @@
 package io.troupe.sharding.internal.operator;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.proto.rows.DropDelivery;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -37,7 +35,7 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
           "name the entity's type, its id, and a number that `troupe entity TYPE ID` shows");
     }
     DropDelivery drop = commandFor(type + "|" + entityId, number);
-    begin();
+    job.beginChanges();
     return write(drop)
         .thenApply(isDropped ->
             isDropped
@@ -61,7 +59,7 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
   CompletionStage<AdminResult<List<DeliveryName>>> many(
       List<DeliveryName> names, FailureCheck check) {
     List<DropDelivery> drops = commandsFor(names);
-    CallSteering.requireLevel(shards);
+
     return check.require(names).thenCompose(passed -> writeAll(names, drops));
   }
 
@@ -76,7 +74,7 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
 
   private CompletionStage<AdminResult<List<DeliveryName>>> writeAll(
       List<DeliveryName> names, List<DropDelivery> drops) {
-    begin();
+    job.beginChanges();
     List<CompletableFuture<Boolean>> writes = new ArrayList<>();
     Map<String, CompletableFuture<Boolean>> lastOfEntity = new HashMap<>();
     for (DropDelivery drop : drops) {
@@ -128,15 +126,6 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
         .setNumber(number)
         .setAction(action)
         .build();
-  }
-
-  private void begin() {
-    if (!isDrop()) {
-      CallSteering.requireLevel(shards);
-    } else if (!shards.all().get(0).supports(Feature.ROWS)) {
-      throw new Refusal(RowLimits.NO_DELIVERIES_BELOW_LEVEL);
-    }
-    job.beginChanges();
   }
 
   /** Returns whether the send or timer was waiting. */

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.operator;
 
 import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
@@ -72,8 +71,6 @@ final class Erasure {
     } else if (persistenceIds.stream().anyMatch(LeaseIds::includes)) {
       throw new Refusal(
           "a lease cannot be erased, as it could then have two holders: let its holder release it");
-    } else if (!shards.of(key).supports(Feature.ERASURE)) {
-      throw new Refusal(Feature.ERASURE.refusal("erasure needs"));
     }
     job.beginChanges(); // if a shard does not answer, the erasure is unknown and must be repeated
     return job.reportAsync(new Progress("erasing", 0, 0))

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.operator;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AdminResult;
@@ -43,9 +42,7 @@ record LeavingOut(String view, String type, String entityId) {
     }
     String persistenceId = Names.require("persistence id", type + "|" + entityId);
     Shard shard = shards.of(persistenceId);
-    if (!shard.supports(Feature.VIEWS_OF_ALL_IDS)) {
-      throw new Refusal(Feature.VIEWS_OF_ALL_IDS.refusal("that needs"));
-    }
+
     return marked(shard, entityId, 1)
         .thenCompose(marked ->
             marked.stream().anyMatch(it -> it.getKey().toStringUtf8().equals(entityId))
@@ -92,9 +89,7 @@ record LeavingOut(String view, String type, String entityId) {
 
   private CompletionStage<AdminResult<Done>> leaveOut(Job job, Shard shard, String persistenceId) {
     RebuildRows.Builder rows =
-        RebuildRows.newBuilder()
-            .setLastMark(Long.MAX_VALUE)
-            .setKeepsLeftOut(shard.supports(Feature.LASTING_DECISIONS));
+        RebuildRows.newBuilder().setLastMark(Long.MAX_VALUE).setKeepsLeftOut(true);
     rows.addEntitiesBuilder()
         .setPersistenceId(persistenceId)
         .addViewsBuilder()

@@ -1,13 +1,10 @@
 package io.troupe.sharding.internal.operator;
 
 import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.common.EntitySettings;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
@@ -15,7 +12,6 @@ import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.proto.rows.PausedCalls;
 import io.troupe.sharding.internal.proto.rows.ReadCalls;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
-import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -64,7 +60,6 @@ public final class StuckSearch {
   private final DeliveryFilter filter;
   private final int limit;
   private final long dueBy;
-  private final boolean hasPages;
 
   /** The page, and the first of the next. */
   private final NavigableMap<DuePlace, Delivery> oldest = new TreeMap<>();
@@ -75,19 +70,15 @@ public final class StuckSearch {
   /** The shards that have paused calls, which are listed however young they are. */
   private final Map<Shard, PausedCalls> paused = new ConcurrentHashMap<>();
 
-  private boolean isCutShort;
   private boolean isOver;
 
   private StuckSearch(Shards shards, DeliveryFilter filter, int limit, long dueBy) {
     this.filter = filter;
     this.limit = limit;
     this.dueBy = dueBy;
-    this.hasPages = shards.all().get(0).supports(Feature.DELIVERY_PAGES);
+
     // What fails for the first time enters the last index, so that index is asked last.
-    List<DueOrder> indexes =
-        hasPages
-            ? List.of(DueOrder.UNTRIED, DueOrder.TIMED, DueOrder.FAILING)
-            : List.of(DueOrder.FAILING);
+    List<DueOrder> indexes = List.of(DueOrder.UNTRIED, DueOrder.TIMED, DueOrder.FAILING);
     this.sources =
         shards.all().stream()
             .flatMap(shard -> indexes.stream().map(index -> new Source(shard, index)))
@@ -107,7 +98,6 @@ public final class StuckSearch {
    * @param from the {@code next} of an earlier page
    * @return empty while this node does not know the shards, and until a restore is complete
    * @throws IllegalArgumentException if the limit is below 1, or no page has given {@code from}
-   * @throws IllegalStateException if the store's compatibility level is too low
    */
   public static Optional<CompletionStage<Found>> begin(
       ActorSystem<?> system, DeliveryFilter filter, Optional<String> from, int limit) {
@@ -131,14 +121,9 @@ public final class StuckSearch {
     Shards shards = StoreNode.get(system).shards().open().toCompletableFuture().getNow(null);
     if (shards == null) {
       return Optional.empty();
-    } else if (!shards.all().get(0).supports(Feature.ROWS)) {
-      throw new IllegalStateException(RowLimits.NO_DELIVERIES_BELOW_LEVEL);
     }
     StuckSearch search = new StuckSearch(shards, filter, limit, dueBy);
-    if (!search.hasPages && (from.isPresent() || !filter.equals(DeliveryFilter.ALL))) {
-      throw new IllegalStateException(
-          Feature.DELIVERY_PAGES.refusal("filters and pages of sends and timers need"));
-    }
+
     CompletableFuture<?>[] reads =
         shards.all().stream()
             .map(shard -> search.readShard(shard, start))
@@ -152,9 +137,7 @@ public final class StuckSearch {
 
   private CompletionStage<?> readShard(Shard shard, DuePlace from) {
     List<Source> indexes = sources.stream().filter(it -> it.shard().equals(shard)).toList();
-    if (!hasPages) {
-      return readOldest(indexes.get(0));
-    }
+
     return shard
         .readRows(Query.newBuilder().setCalls(ReadCalls.getDefaultInstance()))
         .thenCompose(reply -> {
@@ -219,20 +202,6 @@ public final class StuckSearch {
     return new DuePlace(last.time(), last.number() + 1);
   }
 
-  /** Below the level of pages, a shard gives only its oldest, from all its indexes together. */
-  private CompletionStage<Boolean> readOldest(Source source) {
-    ReadStuck.Builder query = ReadStuck.newBuilder().setDueBy(dueBy).setLimit(limit);
-    return source
-        .shard()
-        .readRows(Query.newBuilder().setStuck(query))
-        .thenApply(reply -> addOldest(source, reply.getDeliveries()));
-  }
-
-  private synchronized boolean addOldest(Source source, Deliveries answer) {
-    isCutShort |= !answer.getIsEnd();
-    return add(source, answer.getDeliveriesList(), DuePlace.AFTER_ALL);
-  }
-
   /**
    * Returns whether the source must be read on. A delivery that has failed is in two indexes, and
    * counts only at its first place.
@@ -274,8 +243,8 @@ public final class StuckSearch {
     boolean goesOn = until.isBefore(DuePlace.AFTER_ALL);
     return new Found(
         List.copyOf(oldest.headMap(until).values()),
-        goesOn || isCutShort,
-        Optional.of(until.time() + "-" + until.number()).filter(text -> goesOn && hasPages),
+        goesOn,
+        Optional.of(until.time() + "-" + until.number()).filter(_ -> goesOn),
         sources.stream()
             .filter(it -> !unread.containsKey(it))
             .map(it -> it.shard().number())

@@ -321,23 +321,6 @@ class OnceDataTest {
     assertThat(copied.warnings()).asString().contains("2 sends and 1 timer", "2 idempotency keys");
   }
 
-  @Test
-  void a_cluster_below_level_3_refuses_the_backup_and_the_file() {
-    Path file = directory.resolve("all.jsonl");
-    done(ShardingAdmin.get(old).export(file, UNSEEN));
-    String level2 = "troupe.compatibility.max-level = 2\n";
-    try (Rig cluster = newCluster(level2 + "troupe.sharding.await-restore = on").startUnready()) {
-      requireRefused(
-          ShardingAdmin.get(cluster.system("node-1")).restore(backups, UNSEEN),
-          "has format 7, which needs");
-    }
-    try (Rig cluster = newCluster(level2).start()) {
-      requireRefused(
-          ShardingAdmin.get(cluster.system("node-1")).importFrom(file, UNSEEN),
-          "has keys, sends or timers, which need");
-    }
-  }
-
   private static void requireRefused(CompletionStage<?> job, String reason) {
     assertThat(get(job))
         .isInstanceOf(AdminResult.Refused.class)

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.backup.cut;
 
 import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
@@ -124,7 +123,7 @@ public final class Cut implements AutoCloseable {
 
   private static BackupRecord upTo(long lastOffset, BackupRecord record) {
     List<EventRecord> events = record.getHistory().getEventsList();
-    if (events.isEmpty() || events.get(events.size() - 1).getOffset() <= lastOffset) {
+    if (events.isEmpty() || events.getLast().getOffset() <= lastOffset) {
       return record;
     }
     List<EventRecord> early = events.stream().filter(it -> it.getOffset() <= lastOffset).toList();
@@ -135,14 +134,11 @@ public final class Cut implements AutoCloseable {
 
   /** Returns the {@link #changes} of a shard, and then the entities that are left out of views. */
   public Pages increment(int shard, BaseCut base) {
-    boolean withDecisions = shards.get(shard).supports(Feature.LASTING_DECISIONS);
-    return new Pages(
-        request(shard, Optional.of(base)).toBuilder().setWithDecisions(withDecisions).build());
+
+    return new Pages(request(shard, Optional.of(base)).toBuilder().setWithDecisions(true).build());
   }
 
-  /**
-   * Returns the entities of a shard that are left out of views, and its erasures. Needs level 7.
-   */
+  /** Returns the entities of a shard that are left out of views, and its erasures. */
   public Pages decisions(int shard) {
     return new Pages(
         request(shard, Optional.empty()).toBuilder().setWithDecisions(true).build(),

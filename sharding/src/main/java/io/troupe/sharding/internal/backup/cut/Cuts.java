@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.backup.cut;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.actors.spi.Surroundings;
@@ -28,11 +27,6 @@ public final class Cuts {
 
   /** Between two tries, writers run so many times longer than they may have waited. */
   private static final int PAUSE_FACTOR = 4;
-
-  /** A cluster that has just started raises its level within seconds. */
-  private static final int MAX_LEVEL_CHECKS = 25;
-
-  private static final Duration LEVEL_PAUSE = Duration.ofMillis(200);
 
   private static final CutStep BASE = CutStep.newBuilder().setIsBase(true).build();
 
@@ -66,16 +60,16 @@ public final class Cuts {
 
   /**
    * Returns a cut that has every write that was acknowledged before this call. The caller closes
-   * it. Fails with {@link JournalException.Unavailable}, whose message is for the operator, below
-   * compatibility level 2, if a shard does not answer, or if writers break every hold.
+   * it. Fails with {@link JournalException.Unavailable}, whose message is for the operator, if a
+   * shard does not answer, or if writers break every hold.
    */
   public CompletionStage<Cut> take() {
-    return awaitLevel().thenCompose(reached -> take(CutStep.getDefaultInstance(), 0, () -> {}));
+    return take(CutStep.getDefaultInstance(), 0, () -> {});
   }
 
   /** Takes a cut at which an increment can begin. From the first on, shards list their changes. */
   public CompletionStage<Cut> takeBase() {
-    return awaitLevel().thenCompose(reached -> take(BASE, 0, () -> {}));
+    return take(BASE, 0, () -> {});
   }
 
   /**
@@ -87,31 +81,7 @@ public final class Cuts {
    */
   public CompletionStage<Cut> takeRound(long needed, Runnable beforeRetry) {
     CutStep round = BASE.toBuilder().setIsRound(true).setNeededRound(needed).build();
-    return await(Feature.MIGRATIONS, "a migration needs")
-        .thenCompose(reached -> take(round, 0, beforeRetry));
-  }
-
-  /** Completes at compatibility level 2, and fails as {@link #take} does without it. */
-  public CompletionStage<Boolean> awaitLevel() {
-    return await(Feature.BACKUPS, "backups and exports need");
-  }
-
-  /** Completes when all nodes understand a feature, or fails with its {@link Feature#refusal}. */
-  public CompletionStage<Boolean> await(Feature feature, String whatNeeds) {
-    int[] checks = {0};
-    return steps.repeat(() -> {
-      if (supports(feature)) {
-        return CompletableFuture.completedStage(false);
-      } else if (++checks[0] > MAX_LEVEL_CHECKS) {
-        throw new JournalException.Unavailable(feature.refusal(whatNeeds));
-      }
-      return steps.pause(LEVEL_PAUSE);
-    });
-  }
-
-  /** Returns whether all nodes understand a feature. */
-  public boolean supports(Feature feature) {
-    return shards.get(0).supports(feature);
+    return take(round, 0, beforeRetry);
   }
 
   /** No shard is held before all have answered: one without a leader would break every hold. */

@@ -84,7 +84,7 @@ final class ReplicaChoice {
   /** Asks one node after the other, and notes why each fails. */
   private CompletionStage<CutPage> ask(
       List<NodeId> nodes, ReadCut request, Map<NodeId, String> reasons) {
-    NodeId node = nodes.get(0);
+    NodeId node = nodes.getFirst();
     return transport
         .read(node, request)
         .thenApply(page -> {

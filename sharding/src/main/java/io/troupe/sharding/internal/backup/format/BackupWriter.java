@@ -94,7 +94,8 @@ public final class BackupWriter {
         .setStore(id.store())
         .setChain(id.chain())
         .setNumber(id.number())
-        .setAttempt(HexFormat.of().toHexDigits(random.nextLong()));
+        .setAttempt(HexFormat.of().toHexDigits(random.nextLong()))
+        .setNeedsLevel7(true);
   }
 
   /**
@@ -121,11 +122,7 @@ public final class BackupWriter {
     Manifest.Builder manifest =
         newAttempt(BackupId.of(parent).withNumber(parent.getNumber() + 1), random)
             .setParent(Manifests.hash(parent))
-            .setHasRows(parent.getHasRows())
-            .setHasDigests(parent.getHasDigests())
-            .setHasCalls(parent.getHasCalls())
-            .setNeedsLevel6(parent.getNeedsLevel6())
-            .setNeedsLevel7(parent.getNeedsLevel7());
+            .setHasRows(parent.getHasRows());
     return new BackupWriter(target, manifest, 0);
   }
 
@@ -182,12 +179,10 @@ public final class BackupWriter {
    */
   public synchronized Checkpoint interrupt(Checkpoint.Builder progress) throws IOException {
     storeRest();
-    progress
-        .setNumber(checkpoints + 1)
-        .setManifest(manifest.setNeedsLevel7(true).clearOverlapFrom());
+    progress.setNumber(checkpoints + 1).setManifest(manifest.clearOverlapFrom());
     EncryptedTarget.keyOf(target).ifPresent(progress::setKey);
     Checkpoint checkpoint = progress.build();
-    byte[] object = Envelope.wrap(checkpoint, Envelope.VERSION_OF_LEVEL_7);
+    byte[] object = Envelope.wrap(checkpoint);
     keptPieces = manifest.getPiecesCount();
     if (!create(Checkpoints.nameOf(checkpoint), object, object.length)) {
       throw new IOException(
@@ -348,10 +343,6 @@ public final class BackupWriter {
     private int bytes;
     private int count;
     private boolean hasRows;
-    private boolean hasDigests;
-    private boolean hasCalls;
-    private boolean needsLevel6;
-    private boolean needsLevel7;
 
     private Pending(boolean hasErasures) {
       this.hasErasures = hasErasures;
@@ -371,21 +362,13 @@ public final class BackupWriter {
       bytes += size;
       count++;
       hasRows |= RowRecords.includes(record);
-      hasDigests |= RowRecords.needsLevel4(record);
-      hasCalls |= RowRecords.isCall(record);
-      needsLevel6 |= RowRecords.needsLevel6(record);
-      needsLevel7 |= RowRecords.needsLevel7(record);
     }
 
     private void store(Uploader by) throws IOException {
       if (bytes == 0) {
         return;
       }
-      int checksum =
-          Envelope.writeAround(
-              object,
-              bytes,
-              Envelope.versionOf(hasRows, hasDigests, hasCalls, needsLevel6, needsLevel7));
+      int checksum = Envelope.writeAround(object, bytes, Envelope.VERSION);
       int length = Envelope.OWN_BYTES + bytes;
       manifest.addPieces(
           Piece.newBuilder()
@@ -395,17 +378,11 @@ public final class BackupWriter {
               .setHasErasures(hasErasures)
               .setNameOffset(nameOffset));
       manifest.setHasRows(manifest.getHasRows() || hasRows);
-      manifest.setHasDigests(manifest.getHasDigests() || hasDigests);
-      manifest.setHasCalls(manifest.getHasCalls() || hasCalls);
-      manifest.setNeedsLevel6(manifest.getNeedsLevel6() || needsLevel6);
-      manifest.setNeedsLevel7(manifest.getNeedsLevel7() || needsLevel7);
+
       bytes = 0;
       count = 0;
       hasRows = false;
-      hasDigests = false;
-      hasCalls = false;
-      needsLevel6 = false;
-      needsLevel7 = false;
+
       String name = Manifests.pieceName(manifest, manifest.getPiecesCount() - 1);
       byte[] full = object;
       unstored.incrementAndGet();

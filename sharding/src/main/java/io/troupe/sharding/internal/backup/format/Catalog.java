@@ -350,8 +350,8 @@ public final class Catalog {
   /** Returns the manifests that a restore of a backup needs, from the full backup to that one. */
   public List<Manifest> chainTo(Manifest last) throws IOException {
     List<Manifest> chain = new ArrayList<>(List.of(last));
-    while (chain.get(chain.size() - 1).getNumber() > 0) {
-      chain.add(parentOf(chain.get(chain.size() - 1)));
+    while (chain.getLast().getNumber() > 0) {
+      chain.add(parentOf(chain.getLast()));
     }
     Collections.reverse(chain);
     return chain;

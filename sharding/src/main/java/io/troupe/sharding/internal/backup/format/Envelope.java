@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.backup.format;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.troupe.sharding.internal.proto.backup.Manifest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -16,23 +15,11 @@ import troupe.shaded.protobuf.Parser;
 final class Envelope {
   private static final int FIRST_VERSION = 1;
 
-  /** Only what has rows, or builds on them, gets it: earlier releases must read all the rest. */
-  private static final int VERSION_OF_ROWS = 2;
-
-  /** Likewise for receipts with the digests of their commands. */
-  private static final int VERSION_OF_DIGESTS = 3;
-
   /** The content is a whole object of another version, as {@link EncryptedTarget} encrypts it. */
   static final int VERSION_OF_ENCRYPTION = 4;
 
-  /** As {@link #VERSION_OF_ROWS}, for calls: an earlier release would take them for timers. */
-  private static final int VERSION_OF_CALLS = 5;
-
-  /** Likewise for the fields of compatibility level 6, which an earlier release would lose. */
-  private static final int VERSION_OF_LEVEL_6 = 6;
-
-  /** Likewise for level 7. From its seeds an earlier release would derive other keys. */
-  static final int VERSION_OF_LEVEL_7 = 7;
+  /** The version in which clear objects are written. */
+  static final int VERSION = 7;
 
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
   static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
@@ -40,38 +27,11 @@ final class Envelope {
 
   private Envelope() {}
 
-  static int versionOf(
-      boolean hasRows,
-      boolean hasDigests,
-      boolean hasCalls,
-      boolean needsLevel6,
-      boolean needsLevel7) {
-    if (needsLevel7) {
-      return VERSION_OF_LEVEL_7;
-    } else if (needsLevel6) {
-      return VERSION_OF_LEVEL_6;
-    } else if (hasCalls) {
-      return VERSION_OF_CALLS;
-    }
-    return hasDigests ? VERSION_OF_DIGESTS : hasRows ? VERSION_OF_ROWS : FIRST_VERSION;
-  }
-
-  static byte[] wrap(Manifest manifest) throws IOException {
-    return wrap(
-        manifest,
-        versionOf(
-            manifest.getHasRows(),
-            manifest.getHasDigests(),
-            manifest.getHasCalls(),
-            manifest.getNeedsLevel6(),
-            manifest.getNeedsLevel7()));
-  }
-
-  static byte[] wrap(MessageLite content, int version) throws IOException {
+  static byte[] wrap(MessageLite content) throws IOException {
     int length = content.getSerializedSize();
     byte[] object = new byte[OWN_BYTES + length];
     content.writeTo(CodedOutputStream.newInstance(object, HEADER_BYTES, length));
-    writeAround(object, length, version);
+    writeAround(object, length, VERSION);
     return object;
   }
 
@@ -115,7 +75,7 @@ final class Envelope {
   }
 
   static void requireKnown(String name, int version) throws UnreadableBackupException {
-    if (version < FIRST_VERSION || version > VERSION_OF_LEVEL_7) {
+    if (version < FIRST_VERSION || version > VERSION) {
       throw new UnreadableBackupException(
           name,
           "has format "
@@ -123,7 +83,7 @@ final class Envelope {
               + ", but this release reads formats "
               + FIRST_VERSION
               + " to "
-              + VERSION_OF_LEVEL_7
+              + VERSION
               + ": use the release of Troupe that wrote it, or a later one");
     }
   }

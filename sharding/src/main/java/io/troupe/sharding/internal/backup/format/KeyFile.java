@@ -215,14 +215,14 @@ public final class KeyFile {
   }
 
   private static IOException failure(String action, Path file, IOException cause) {
-    String why = cause.getMessage();
-    if (cause instanceof NoSuchFileException) {
-      why = "there is no such file or directory";
-    } else if (cause instanceof AccessDeniedException) {
-      why = "this process has no permission";
-    } else if (cause instanceof FileAlreadyExistsException other) {
-      why = "another change is under way, or was interrupted: then delete " + other.getFile();
-    }
+    String why =
+        switch (cause) {
+          case NoSuchFileException _ -> "there is no such file or directory";
+          case AccessDeniedException _ -> "this process has no permission";
+          case FileAlreadyExistsException other ->
+              "another change is under way, or was interrupted: then delete " + other.getFile();
+          default -> cause.getMessage();
+        };
     return new IOException("cannot " + action + " the key file " + file + ": " + why, cause);
   }
 

@@ -106,7 +106,7 @@ public final class NewestChain {
     BackupId id = BackupId.of(newest);
     for (int read = 0; read < readInLook && known.size() <= id.number(); read++) {
       Manifest next = catalog.manifest(id.withNumber(known.size()));
-      Catalog.requireParent(known.get(known.size() - 1), next);
+      Catalog.requireParent(known.getLast(), next);
       known.add(next);
     }
     looksSinceListing++;
@@ -115,7 +115,7 @@ public final class NewestChain {
       requireWhole(id, target.list(id.chainName() + "/"));
       looksSinceListing = 0;
     }
-    return Optional.of(new Ends(known.get(0), newest));
+    return Optional.of(new Ends(known.getFirst(), newest));
   }
 
   private static boolean isNewest(Catalog catalog, Manifest backup) throws IOException {
@@ -139,7 +139,7 @@ public final class NewestChain {
     catalog.requireKeysOfChain(ids.last());
     Manifest full = catalog.manifest(ids.last().withNumber(0));
     Manifest newest = catalog.manifest(ids.last());
-    if (known.isEmpty() || !known.get(0).equals(full) || known.size() > newest.getNumber()) {
+    if (known.isEmpty() || !known.getFirst().equals(full) || known.size() > newest.getNumber()) {
       known.clear();
       known.add(full);
     }

@@ -71,7 +71,7 @@ public final class Retention {
       }
     }
     List<String> deleted = new ArrayList<>();
-    int intact = old.isEmpty() ? 0 : newestIntactChainAfter(old.get(0));
+    int intact = old.isEmpty() ? 0 : newestIntactChainAfter(old.getFirst());
     for (BackupId last : old) {
       if (last.chain() < intact && !isAheadOf(last, intact)) {
         deleteChain(last);

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.backup.restore;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.restore.Batch;
@@ -188,10 +187,7 @@ final class Batches implements ChainReader.Sink {
       }
       boolean isOfFullBackup = unsent.getFirst().isOfFullBackup();
       Batch.Builder batch =
-          Batch.newBuilder()
-              .setAfter(loaded)
-              .setIsOfFullBackup(isOfFullBackup)
-              .setKeepsCuts(Feature.NAMED_CLAIMANTS.isIn(destination.level()));
+          Batch.newBuilder().setAfter(loaded).setIsOfFullBackup(isOfFullBackup).setKeepsCuts(true);
       long bytes = 0;
       do {
         bytes += unsent.getFirst().bytes();

@@ -29,11 +29,6 @@ public record ClusterShards(Shards known, Replicas replicas, int maxCommandBytes
   }
 
   @Override
-  public int level() {
-    return known.all().get(0).level();
-  }
-
-  @Override
   public CompletionStage<LoadStatus> status(int shard) {
     return known.all().get(shard).loadStatus();
   }

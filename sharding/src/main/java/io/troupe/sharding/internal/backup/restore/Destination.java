@@ -15,11 +15,6 @@ public interface Destination {
   /** Returns {@code max-object-bytes}, which a load of one record may exceed a little. */
   int maxCommandBytes();
 
-  /**
-   * Returns the compatibility level of the shards. That is known once they have told their status.
-   */
-  int level();
-
   /** Returns the heap in which records wait for their shards. */
   default Heap heap() {
     return Heap.ofJvm();

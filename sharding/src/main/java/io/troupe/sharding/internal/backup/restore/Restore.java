@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.backup.restore;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
@@ -98,9 +97,7 @@ public final class Restore {
     if (begun.isPresent() && !begun.get().getBackupId().equals(Manifests.describe(backup).id())) {
       requireSame(backup, Manifests.hash(backup), begun.get());
     }
-    if (backup.getHasRows() || backup.getHasDigests() || backup.getNeedsLevel7()) {
-      requireRows(backup);
-    }
+
     List<Manifest> later = catalog.lastSince(backup);
     opening(backup, later); // refuses now what could not be opened
     LaterErasures erasures = LaterErasures.after(backup, catalog);
@@ -133,8 +130,7 @@ public final class Restore {
   }
 
   private boolean isBesideLog(ChainReader records) {
-    return Feature.RESTORES_BESIDE_LOG.isIn(destination.level())
-        && records.bytes() >= destination.minBytesBesideLog();
+    return records.bytes() >= destination.minBytesBesideLog();
   }
 
   /**
@@ -203,24 +199,6 @@ public final class Restore {
     job.report(new Progress(JobSummary.WARNING + notice, 0, 0));
   }
 
-  private void requireRows(Manifest backup) {
-    Feature needed = backup.getHasDigests() ? Feature.COMMAND_DIGESTS : Feature.ROWS;
-    needed = backup.getHasCalls() ? Feature.CALLS : needed;
-    needed = backup.getNeedsLevel6() ? Feature.LISTED_MENDS : needed;
-    if (backup.getNeedsLevel7() && !Feature.RESUMED_BACKUPS.isIn(destination.level())) {
-      throw new Refusal(
-          Feature.RESUMED_BACKUPS.refusal(
-              "backup %s has format 7, which needs".formatted(Manifests.describe(backup).id())));
-    } else if (!needed.isIn(destination.level())) {
-      throw new Refusal(
-          needed.refusal(
-              "backup %s holds mends or has %s, which need"
-                  .formatted(
-                      Manifests.describe(backup).id(),
-                      backup.getHasCalls() ? "calls" : "keys, sends or timers")));
-    }
-  }
-
   private void requireRoom(Manifest backup, int recordBytes) {
     if (recordBytes > destination.maxCommandBytes() + StoreSettings.RECORD_EXCESS_BYTES) {
       throw new Refusal(
@@ -245,7 +223,7 @@ public final class Restore {
     if (statuses.stream().allMatch(status -> status.getStage() == Stage.RESTORED)) {
       throw new Refusal(
           "this cluster was restored from backup "
-              + statuses.get(0).getBackupId()
+              + statuses.getFirst().getBackupId()
               + " already, and is in use. To restore again, "
               + START_AGAIN);
     } else if (statuses.stream().anyMatch(status -> status.getStage() == Stage.IN_USE)) {

@@ -159,7 +159,7 @@ final class SavedStores implements TrialRecovery.Stores {
     private long send(long after) {
       SavedEntity entity = recovery.entity();
       List<EventRecord> page = entity.eventsAfter(after);
-      long last = page.isEmpty() ? to : page.get(0).getPrevious();
+      long last = page.isEmpty() ? to : page.getFirst().getPrevious();
       if (last > after && entity.hasHistory()) {
         throw new IllegalStateException(
             ("its events %s to %s are deleted, and it has read no snapshot for them from the"

@@ -81,47 +81,43 @@ public final class Fingerprints {
   private long hash(@Nullable Object value, int depth) {
     if (value == null || depth > MAX_DEPTH) {
       return 0;
-    } else if (value instanceof String text) {
-      return isReplyTo(text) ? LEFT_OUT : hash(text);
-    } else if (isStable && CommandFields.isFilledLater(value)) {
-      hasLeftOutChanges = true;
-      return LEFT_OUT;
-    } else if (value instanceof Enum<?> constant) {
-      if (!CommandFields.isOfLibrary(constant.getDeclaringClass())) {
-        classes.add(constant.getDeclaringClass());
-      }
-      return hash(constant.name());
-    } else if (value instanceof scala.math.BigDecimal decimal) {
-      return hash(decimal.bigDecimal(), depth);
-    } else if (value instanceof BigDecimal decimal) {
-      return hash(decimal.stripTrailingZeros().toString());
-    } else if (isPlainValue(value)) {
-      return hash(value.toString());
-    } else if (value instanceof byte[] bytes) {
-      return ofBytes(bytes);
-    } else if (value.getClass().isArray()) {
-      return inOrder(
-          IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList(),
-          depth);
-    } else if (value instanceof Optional<?> optional) {
-      return hash(optional.orElse(null), depth + 1);
-    } else if (value instanceof List<?> list) {
-      return inOrder(list, depth);
-    } else if (value instanceof Collection<?> collection) {
-      return inAnyOrder(collection, depth);
-    } else if (value instanceof Map<?, ?> map) {
-      return inAnyOrder(map.entrySet(), depth);
-    } else if (value instanceof Map.Entry<?, ?> entry) {
-      return add(hash(entry.getKey(), depth), hash(entry.getValue(), depth));
-    } else if (value instanceof scala.collection.Seq<?> seq) {
-      return inOrder(CollectionConverters.asJava(seq), depth);
-    } else if (value instanceof scala.collection.Iterable<?> iterable) {
-      return inAnyOrder(CollectionConverters.asJava(iterable), depth);
-    } else if (value instanceof scala.Option<?> || value instanceof scala.Tuple2<?, ?>) {
-      return inOrder(
-          CollectionConverters.asJava(((scala.Product) value).productIterator().toList()), depth);
     }
-    return CommandFields.isOfLibrary(value.getClass()) ? LEFT_OUT : hashFields(value, depth);
+    return switch (value) {
+      case String text -> isReplyTo(text) ? LEFT_OUT : hash(text);
+      case Object _ when isStable && CommandFields.isFilledLater(value) -> {
+        hasLeftOutChanges = true;
+        yield LEFT_OUT;
+      }
+      case Enum<?> constant -> {
+        if (!CommandFields.isOfLibrary(constant.getDeclaringClass())) {
+          classes.add(constant.getDeclaringClass());
+        }
+        yield hash(constant.name());
+      }
+      case scala.math.BigDecimal decimal -> hash(decimal.bigDecimal(), depth);
+      case BigDecimal decimal -> hash(decimal.stripTrailingZeros().toString());
+      case Object _ when isPlainValue(value) -> hash(value.toString());
+      case byte[] bytes -> ofBytes(bytes);
+      case Object _ when value.getClass().isArray() ->
+          inOrder(
+              IntStream.range(0, Array.getLength(value))
+                  .mapToObj(i -> Array.get(value, i))
+                  .toList(),
+              depth);
+      case Optional<?> optional -> hash(optional.orElse(null), depth + 1);
+      case List<?> list -> inOrder(list, depth);
+      case Collection<?> collection -> inAnyOrder(collection, depth);
+      case Map<?, ?> map -> inAnyOrder(map.entrySet(), depth);
+      case Map.Entry<?, ?> entry -> add(hash(entry.getKey(), depth), hash(entry.getValue(), depth));
+      case scala.collection.Seq<?> seq -> inOrder(CollectionConverters.asJava(seq), depth);
+      case scala.collection.Iterable<?> iterable ->
+          inAnyOrder(CollectionConverters.asJava(iterable), depth);
+      case scala.Option<?> _, scala.Tuple2<?, ?> _ ->
+          inOrder(
+              CollectionConverters.asJava(((scala.Product) value).productIterator().toList()),
+              depth);
+      default -> CommandFields.isOfLibrary(value.getClass()) ? LEFT_OUT : hashFields(value, depth);
+    };
   }
 
   private static boolean isPlainValue(Object value) {

@@ -183,28 +183,25 @@ final class ValueWalk<T> {
 
   /** Returns the text of a value that has no parts. */
   private Optional<String> textOf(Object value) {
-    if (value instanceof Enum<?> constant) {
-      Class<?> type = constant.getDeclaringClass();
-      if (!CommandFields.isOfLibrary(type)) {
-        classes.add(type);
+    return switch (value) {
+      case Enum<?> constant -> {
+        Class<?> type = constant.getDeclaringClass();
+        if (!CommandFields.isOfLibrary(type)) {
+          classes.add(type);
+        }
+        yield Optional.of(type.getName() + "." + constant.name());
       }
-      return Optional.of(type.getName() + "." + constant.name());
-    } else if (value instanceof byte[] bytes) {
-      return Optional.of(new String(bytes, StandardCharsets.ISO_8859_1));
-    } else if (!CommandFields.isOfLibrary(value.getClass())) {
-      return Optional.empty();
-    } else if (value instanceof scala.math.BigDecimal decimal) {
-      return textOf(decimal.bigDecimal());
-    } else if (value instanceof BigDecimal decimal) {
-      return Optional.of(decimal.stripTrailingZeros().toString());
-    } else if (value instanceof FiniteDuration duration) {
-      return Optional.of(Duration.ofNanos(duration.toNanos()).toString());
-    } else if (value instanceof scala.Enumeration.Value) {
-      return Optional.of(value.toString());
-    }
-    return PLAIN.stream().anyMatch(it -> it.isInstance(value))
-        ? Optional.of(value.toString())
-        : Optional.empty();
+      case byte[] bytes -> Optional.of(new String(bytes, StandardCharsets.ISO_8859_1));
+      case Object _ when !CommandFields.isOfLibrary(value.getClass()) -> Optional.empty();
+      case scala.math.BigDecimal decimal -> textOf(decimal.bigDecimal());
+      case BigDecimal decimal -> Optional.of(decimal.stripTrailingZeros().toString());
+      case FiniteDuration duration -> Optional.of(Duration.ofNanos(duration.toNanos()).toString());
+      case scala.Enumeration.Value _ -> Optional.of(value.toString());
+      default ->
+          PLAIN.stream().anyMatch(it -> it.isInstance(value))
+              ? Optional.of(value.toString())
+              : Optional.empty();
+    };
   }
 
   private T readParts(Object value, int depth) {
@@ -217,32 +214,31 @@ final class ValueWalk<T> {
     if (value.getClass().isArray()) {
       IntStream indexes = IntStream.range(0, Array.getLength(value));
       return form.ofList(readAll(indexes.mapToObj(i -> Array.get(value, i)).toList(), depth));
-    } else if (value instanceof Optional<?> optional) {
-      return form.ofOptional(readAll(optional.stream().toList(), depth));
-    } else if (value instanceof List<?> || value instanceof Deque<?>) {
-      return form.ofList(readAll((Iterable<?>) value, depth));
-    } else if (value instanceof Collection<?> collection) {
-      return form.ofSet(readAll(collection, depth));
-    } else if (value instanceof Map<?, ?> map) { // some maps have one entry object for all entries
-      List<T> entries = new ArrayList<>();
-      for (Map.Entry<?, ?> entry : map.entrySet()) {
-        entries.add(readParts(entry, depth));
-      }
-      return form.ofMap(entries);
-    } else if (value instanceof Map.Entry<?, ?> entry) {
-      return form.ofList(readAll(Arrays.asList(entry.getKey(), entry.getValue()), depth));
-    } else if (value instanceof scala.collection.Seq<?> seq) {
-      return form.ofList(readAll(CollectionConverters.asJava(seq), depth));
-    } else if (value instanceof scala.collection.Iterable<?> iterable) {
-      return form.ofSet(readAll(CollectionConverters.asJava(iterable), depth));
-    } else if (!CommandFields.isOfLibrary(value.getClass())) {
-      return readFields(value, depth);
-    } else if (value instanceof scala.Product product && isContainer(product)) {
-      return form.ofContainer(
-          product.productPrefix(),
-          readAll(CollectionConverters.asJava(product.productIterator().toList()), depth));
     }
-    return form.leftOut();
+    return switch (value) {
+      case Optional<?> optional -> form.ofOptional(readAll(optional.stream().toList(), depth));
+      case List<?> _, Deque<?> _ -> form.ofList(readAll((Iterable<?>) value, depth));
+      case Collection<?> collection -> form.ofSet(readAll(collection, depth));
+      case Map<?, ?> map -> { // some maps have one entry object for all entries
+        List<T> entries = new ArrayList<>();
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+          entries.add(readParts(entry, depth));
+        }
+        yield form.ofMap(entries);
+      }
+      case Map.Entry<?, ?> entry ->
+          form.ofList(readAll(Arrays.asList(entry.getKey(), entry.getValue()), depth));
+      case scala.collection.Seq<?> seq ->
+          form.ofList(readAll(CollectionConverters.asJava(seq), depth));
+      case scala.collection.Iterable<?> iterable ->
+          form.ofSet(readAll(CollectionConverters.asJava(iterable), depth));
+      case Object _ when !CommandFields.isOfLibrary(value.getClass()) -> readFields(value, depth);
+      case scala.Product product when isContainer(product) ->
+          form.ofContainer(
+              product.productPrefix(),
+              readAll(CollectionConverters.asJava(product.productIterator().toList()), depth));
+      default -> form.leftOut();
+    };
   }
 
   /** Returns whether a case class of a library is one like an option, a tuple or an either. */

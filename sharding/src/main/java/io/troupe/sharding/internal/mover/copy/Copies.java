@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.mover.copy;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -132,7 +131,7 @@ public final class Copies {
               lines.count();
             });
       }
-      rows.requireLevel();
+
       copy.check();
       job.beginChanges();
       store.bootstrap().strangers().noteRestored();
@@ -151,7 +150,7 @@ public final class Copies {
       throw new Refusal("name a journal to copy from, or a state store alone");
     }
     Shards shards = reader.shards();
-    Blocking.await(shards.all().get(0).await(Feature.COPIES, "a copy from other plugins needs"));
+
     try (Tables tables = new Tables(system, source)) {
       Copied copied = copyFrom(source, tables, shards, job);
       TypeFilter types = new TypeFilter(source);
@@ -228,7 +227,7 @@ public final class Copies {
             new ErasedEntities(new StoreRecords(shards), refusals, leavesOutErased));
     StoreRecords records = destination.records();
     TypeFilter types = new TypeFilter(source);
-    types.requireLevel(records.level());
+
     CopyNotes notes = new CopyNotes(records, journal, types);
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace())) {
@@ -339,7 +338,7 @@ public final class Copies {
       Job job)
       throws IOException {
     TypeFilter types = new TypeFilter(plugins);
-    types.requireLevel(new StoreRecords(reader.shards()).level());
+
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
         LookAlikes alike = new LookAlikes(collations, staging)) {

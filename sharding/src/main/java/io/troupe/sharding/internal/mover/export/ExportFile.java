@@ -7,7 +7,6 @@ import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -48,14 +47,7 @@ final class ExportFile implements Closeable {
     return new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
   }
 
-  /**
-   * @param beginning replaces the first bytes of the content
-   */
-  void complete(byte[] beginning) throws IOException {
-    ByteBuffer bytes = ByteBuffer.wrap(beginning);
-    while (bytes.hasRemaining()) {
-      channel.write(bytes, bytes.position());
-    }
+  void complete() throws IOException {
     channel.force(true);
     if (!FreeNames.give(partial, file)) {
       throw taken(file);

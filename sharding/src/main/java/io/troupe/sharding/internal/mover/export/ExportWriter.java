@@ -12,7 +12,6 @@ import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -27,10 +26,6 @@ import org.jspecify.annotations.Nullable;
 final class ExportWriter {
   static final String FORMAT = "troupe-export";
 
-  /**
-   * That of a file with fields of compatibility level 6. Calls need version 4. Digests of commands
-   * and mends need version 3, and other keys, sends or timers version 2.
-   */
   static final int VERSION = 6;
 
   static final String END = "end";
@@ -44,32 +39,11 @@ final class ExportWriter {
   private final List<String> namedLeftOut = new ArrayList<>();
   private long leftOutOfViews;
   private @Nullable String openHistory;
-  private boolean needsLevel4;
-  private boolean needsLevel6;
-  private boolean needsLevel7;
 
   /** Writes the first line. */
   ExportWriter(OutputStream out) throws IOException {
     this.out = out;
-    out.write(firstLine());
-  }
-
-  /**
-   * Returns the first line for what was added so far. Its length never changes. At the end, the
-   * caller writes it over the one that the file has.
-   */
-  byte[] firstLine() {
-    JsonLine line = new JsonLine().text("format", FORMAT).number("version", lowestVersion());
-    return (line + "\n").getBytes(UTF_8);
-  }
-
-  private int lowestVersion() {
-    if (needsLevel7) {
-      return VERSION;
-    } else if (needsLevel6) {
-      return 5;
-    }
-    return count(LineKind.CALL) > 0 ? 4 : needsLevel4 ? 3 : hasRows() ? 2 : 1;
+    write(new JsonLine().text("format", FORMAT).number("version", VERSION));
   }
 
   private boolean hasRows() {
@@ -95,9 +69,7 @@ final class ExportWriter {
       }
       default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
     }
-    needsLevel4 |= RowRecords.needsLevel4(record);
-    needsLevel6 |= RowRecords.needsLevel6(record);
-    needsLevel7 |= RowRecords.needsLevel7(record);
+
     openHistory = record.hasHistory() ? record.getHistory().getPersistenceId() : null;
   }
 

@@ -10,7 +10,7 @@ enum LineKind {
   KEY("key", "keys"),
   SEND("send", "sends"),
   TIMER("timer", "timers"),
-  /** Of version 4. The last line counts calls only in a file that has some. */
+  /** The last line counts calls only in a file that has some. */
   CALL("call", "calls");
 
   private final String word;
@@ -21,10 +21,7 @@ enum LineKind {
     this.plural = plural;
   }
 
-  /**
-   * Returns whether this kind needs version 2 at least. The last line counts it only in such a
-   * file.
-   */
+  /** Returns whether the last line leaves this kind out in a file without any such kind. */
   boolean isOfRows() {
     return this == KEY || this == SEND || this == TIMER || this == CALL;
   }

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.mover.export;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.FileAccess;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
@@ -12,7 +11,6 @@ import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.NodeBackups;
 import io.troupe.sharding.internal.backup.cut.Cut;
-import io.troupe.sharding.internal.backup.cut.Cuts;
 import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.node.ShardAccess;
@@ -68,18 +66,17 @@ public final class StoreReader {
     try (ExportFile file = new ExportFile(path, fileAccess)) {
       job.onStop(file::abandon);
       ExportWriter writer = new ExportWriter(file.content());
-      boolean hasSeeds = shards().all().get(0).supports(Feature.SEEDS_AND_GROUPS);
-      boolean hasDecisions = shards().all().get(0).supports(Feature.LASTING_DECISIONS);
+
       read(
           scope,
-          hasDecisions,
-          record -> add(hasSeeds ? withSeed(record) : record, scope, writer),
+          /* withLeftOut= */ true,
+          record -> add(withSeed(record), scope, writer),
           job::report);
       if (writer.isEmpty()) {
         scope.refuseIfNamed();
       }
       Copied counts = writer.end();
-      file.complete(writer.firstLine());
+      file.complete();
       return counts;
     }
   }
@@ -108,13 +105,13 @@ public final class StoreReader {
     }
   }
 
-  /** Waits until the store is open and all nodes have compatibility level 2. */
+  /** Waits until the store is open. */
   public Shards shards() {
-    Blocking.await(cuts().awaitLevel());
+    refuseIfClosedForMigration();
     return whenOpen(access.open());
   }
 
-  private Cuts cuts() {
+  private void refuseIfClosedForMigration() {
     if (!access.open().toCompletableFuture().isDone()) {
       access.migrationGate().problems().stream()
           .findFirst()
@@ -122,7 +119,6 @@ public final class StoreReader {
             throw new Refusal(closed.line());
           });
     }
-    return whenOpen(backups.cuts());
   }
 
   private static <T> T whenOpen(CompletionStage<T> part) {
@@ -157,7 +153,7 @@ public final class StoreReader {
       throws IOException {
     Shards shards = shards();
     Optional<Integer> only = scope.persistenceId().map(shards::numberOf);
-    try (Cut cut = Blocking.await(cuts().take())) {
+    try (Cut cut = Blocking.await(whenOpen(backups.cuts()).take())) {
       for (int shard = 0; shard < cut.shards(); shard++) {
         progress.accept(new Progress("reading shards", shard, cut.shards()));
         if (only.orElse(shard) == shard) {

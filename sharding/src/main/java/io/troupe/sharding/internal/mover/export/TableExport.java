@@ -152,7 +152,7 @@ public final class TableExport {
     long missing =
         first.isEmpty()
             ? Math.max(entity.highest(), entity.snapshotNumber())
-            : first.get(0).getEvent().getSequenceNr() - 1;
+            : first.getFirst().getEvent().getSequenceNr() - 1;
     if (missing > 0) {
       lines.addMissingEvents(entity.id(), missing);
     }

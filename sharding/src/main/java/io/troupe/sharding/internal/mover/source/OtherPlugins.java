@@ -188,7 +188,7 @@ public final class OtherPlugins {
     Stream<String> withWritePlugin =
         config.entrySet().stream()
             .map(entry -> ConfigUtil.splitPath(entry.getKey()))
-            .filter(path -> path.size() > 1 && path.get(path.size() - 1).equals("write-plugin"))
+            .filter(path -> path.size() > 1 && path.getLast().equals("write-plugin"))
             .map(path -> ConfigUtil.joinPath(path.subList(0, path.size() - 1)))
             .sorted();
     return Stream.concat(Stream.of(journal.replaceFirst("\\.journal$", ".query")), withWritePlugin)

@@ -74,7 +74,7 @@ public final class NameColumn {
           if (firsts.contains(row.number(1))) {
             groups.add(new TreeSet<>());
           }
-          groups.get(groups.size() - 1).add(names.get((int) row.number(1)));
+          groups.getLast().add(names.get((int) row.number(1)));
         },
         names.toArray());
     return groups;

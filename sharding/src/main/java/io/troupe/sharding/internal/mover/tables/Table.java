@@ -100,7 +100,7 @@ record Table(Database database, String name, UnaryOperator<String> columns) {
       throw new IllegalStateException(
           "a row of " + name + " has gone while it was read: copy again");
     }
-    return found.get(0);
+    return found.getFirst();
   }
 
   /** Returns the values of an object's columns by their keys, in a map that takes further ones. */

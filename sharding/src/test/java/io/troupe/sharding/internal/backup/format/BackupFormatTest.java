@@ -146,20 +146,26 @@ class BackupFormatTest {
                 .setPosition(ByteString.copyFromUtf8("p"))
                 .build());
 
-    List<String> lines = new ArrayList<>();
-    for (String name : backups.objects()) {
-      lines.add(
-          name
-              + " "
-              + HexFormat.of().formatHex(Files.readAllBytes(backups.directory.resolve(name))));
-    }
-    if (Boolean.getBoolean("tests.golden.write") && !Files.exists(GOLDEN)) {
-      Files.write(GOLDEN, lines);
-    }
-    assertThat(lines).isEqualTo(Files.readAllLines(GOLDEN));
+    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-7.txt"));
+    backups.assertSameBackupsAs(GOLDEN);
     assertThat(catalog.find(STORE + "-1.1")).isEqualTo(increment);
     assertThat(catalog.records(increment, 0)).isEqualTo(ofEachKind().subList(5, 7));
     assertThat(catalog.records(increment, 1)).isEqualTo(ofEachKind().subList(0, 5));
+  }
+
+  @Test
+  void a_chain_of_format_1_gets_an_increment_in_the_newest_format() throws IOException {
+    for (String line : Files.readAllLines(GOLDEN)) {
+      backups.target.create(line.split(" ")[0], HexFormat.of().parseHex(line.split(" ")[1]));
+    }
+    Manifest old = WrittenBackups.newestIn(backups.target).orElseThrow();
+
+    Manifest next = backups.increment(old, 3);
+
+    assertThat(Envelope.versionIn(Files.readAllBytes(backups.manifest(next)))).isEqualTo(7);
+    assertThat(catalog.parentOf(next)).isEqualTo(old);
+    assertThat(WrittenBackups.newestIn(backups.target)).contains(next);
+    assertThat(backups.problems()).isEmpty();
   }
 
   @Test

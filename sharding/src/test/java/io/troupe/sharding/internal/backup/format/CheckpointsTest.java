@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.cut.Checkpoint;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
+import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +43,10 @@ class CheckpointsTest {
   @Test
   void the_changes_that_close_a_backup_replace_its_other_records() throws Exception {
     Checkpoint checkpoint = interrupted("a", "b");
-    backups.assertObjectsAre(GOLDEN.resolve("backup-7-checkpoint.txt"));
+    BackupTarget golden = backups.assertSameBackupsAs(GOLDEN.resolve("backup-7-checkpoint.txt"));
+    BackupWriter.after(golden, Checkpoints.find(golden, STORE).orElseThrow(), new Random(2))
+        .complete(at(1));
+    assertThat(Verification.ofAll(golden, _ -> {})).isEmpty();
     assertThat(Checkpoints.find(backups.target, STORE)).contains(checkpoint);
 
     BackupWriter writer = BackupWriter.after(backups.target, checkpoint, backups.random);
@@ -53,7 +58,7 @@ class CheckpointsTest {
     writer.add(erased("b", 1)); // long ago, and only listed
     Manifest full = writer.complete(at(1));
 
-    backups.assertObjectsAre(GOLDEN.resolve("backup-7-closed.txt"));
+    backups.assertSameBackupsAs(GOLDEN.resolve("backup-7-closed.txt"));
     assertThat(read(full)).containsExactly("b 1 in the base", "c 2");
     BackupWriter increment = BackupWriter.increment(backups.target, full, backups.random);
     increment.add(erased("c", 0));

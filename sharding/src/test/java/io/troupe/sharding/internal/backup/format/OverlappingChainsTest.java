@@ -168,22 +168,26 @@ class OverlappingChainsTest {
         .build();
   }
 
-  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
-  void the_manifests_and_the_report_to_the_ring_have_the_bytes_of_level_4() throws IOException {
+  void the_manifests_and_the_report_to_the_ring_are_those_of_the_golden_file() throws IOException {
     EndBackup report =
         EndBackup.newBuilder()
             .setGood(GoodBackup.newBuilder().setMillis(2))
             .setGoesOn(true)
             .build();
-    List<String> lines =
-        List.of(
-            "increment " + HexFormat.of().formatHex(Envelope.wrap(ofHour4)),
-            "full " + HexFormat.of().formatHex(Envelope.wrap(slow.complete(at(3)))),
-            "EndBackup " + HexFormat.of().formatHex(report.toByteArray()));
-    if (Boolean.getBoolean("tests.golden.write") && !Files.exists(GOLDEN)) {
-      Files.write(GOLDEN, lines);
-    }
-    assertThat(lines).isEqualTo(Files.readAllLines(GOLDEN));
+    List<byte[]> golden =
+        Files.readAllLines(GOLDEN).stream()
+            .map(line -> HexFormat.of().parseHex(line.split(" ")[1]))
+            .toList();
+
+    assertSameManifest(ofHour4, golden.get(0));
+    assertSameManifest(slow.complete(at(3)), golden.get(1));
+    assertThat(report.toByteArray()).isEqualTo(golden.get(2));
+  }
+
+  private static void assertSameManifest(Manifest written, byte[] golden) throws IOException {
+    assertThat(WrittenBackups.withoutVersion(written))
+        .isEqualTo(
+            WrittenBackups.withoutVersion(Envelope.open("golden", golden, Manifest.parser())));
   }
 }

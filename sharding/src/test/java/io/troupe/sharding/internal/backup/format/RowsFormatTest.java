@@ -15,8 +15,6 @@ import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.SendKey;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -60,14 +58,8 @@ class RowsFormatTest {
     return writer.complete(at(2));
   }
 
-  private static int formatOf(Path object) throws IOException {
-    return ByteBuffer.wrap(Files.readAllBytes(object)).getInt(8);
-  }
-
-  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
-  void a_chain_has_format_2_from_its_first_row_on_and_the_same_objects_as_ever()
-      throws IOException {
+  void rows_are_the_same_as_in_format_2() throws IOException {
     List<BackupRecord> rows =
         List.of(
             receipt(
@@ -87,19 +79,16 @@ class RowsFormatTest {
     Manifest full = backups.full(1);
     Manifest first = increment(full, rows);
     Manifest second = increment(first, List.of(ended));
-    Manifest withoutOwnRows = backups.increment(second, 3);
+    backups.increment(second, 3);
 
-    backups.assertObjectsAre(GOLDEN);
-    assertThat(formatOf(backups.manifest(full))).isEqualTo(1);
-    assertThat(formatOf(backups.manifest(first))).isEqualTo(2);
-    assertThat(formatOf(backups.piece(first))).isEqualTo(2);
-    assertThat(formatOf(backups.manifest(withoutOwnRows))).isEqualTo(2);
+    backups.assertSameBackupsAs(GOLDEN);
+
     assertThat(new Catalog(backups.target).records(first, 0)).isEqualTo(rows);
     assertThat(backups.problems()).isEmpty();
   }
 
   @Test
-  void a_chain_has_format_3_from_its_first_digest_on() throws IOException {
+  void digests_are_the_same_as_in_format_3() throws IOException {
     Receipt.Builder byFields = Receipt.newBuilder();
     byFields.getDigestBuilder().getFieldsBuilder().setValues(1).setCode(2).addClasses("a.B");
     Receipt.Builder byFingerprint = Receipt.newBuilder();
@@ -110,16 +99,15 @@ class RowsFormatTest {
             receipt(CommandKey.newBuilder().setGiven("l"), byFingerprint));
 
     Manifest first = increment(backups.full(1), rows);
-    Manifest later = backups.increment(first, 3);
+    backups.increment(first, 3);
 
-    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-3.txt"));
-    assertThat(formatOf(backups.piece(first))).isEqualTo(3);
-    assertThat(formatOf(backups.manifest(later))).isEqualTo(3);
+    backups.assertSameBackupsAs(GOLDEN.resolveSibling("backup-3.txt"));
+
     assertThat(new Catalog(backups.target).records(first, 0)).isEqualTo(rows);
   }
 
   @Test
-  void a_chain_has_format_6_from_its_first_list_of_mends_on() throws IOException {
+  void lists_of_mends_are_the_same_as_in_format_6() throws IOException {
     BackupRecord.Builder mended = BackupRecord.newBuilder();
     mended
         .getSnapshotBuilder()
@@ -132,25 +120,23 @@ class RowsFormatTest {
         .setAt(3);
 
     Manifest first = increment(backups.full(1), List.of(mended.build()));
-    Manifest later = backups.increment(first, 3);
+    backups.increment(first, 3);
 
-    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-6-mends.txt"));
-    assertThat(formatOf(backups.piece(first))).isEqualTo(6);
-    assertThat(formatOf(backups.manifest(later))).isEqualTo(6);
+    backups.assertSameBackupsAs(GOLDEN.resolveSibling("backup-6-mends.txt"));
+
     assertThat(new Catalog(backups.target).records(first, 0)).containsExactly(mended.build());
   }
 
   @Test
-  void a_chain_has_format_5_from_its_first_call_on() throws IOException {
+  void calls_are_the_same_as_in_format_5() throws IOException {
     BackupRecord.Builder call = waiting(TIMER).toBuilder();
     call.getDeliveryBuilder().getCallBuilder().setKind("charge").setKey("k").setAwaitsOutcome(true);
 
     Manifest first = increment(backups.full(1), List.of(call.build()));
-    Manifest later = backups.increment(first, 3);
+    backups.increment(first, 3);
 
-    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-5.txt"));
-    assertThat(formatOf(backups.piece(first))).isEqualTo(5);
-    assertThat(formatOf(backups.manifest(later))).isEqualTo(5);
+    backups.assertSameBackupsAs(GOLDEN.resolveSibling("backup-5.txt"));
+
     assertThat(new Catalog(backups.target).records(first, 0)).containsExactly(call.build());
   }
 
@@ -165,42 +151,36 @@ class RowsFormatTest {
   }
 
   @Test
-  void a_seed_and_a_group_each_need_format_6() throws IOException {
+  void seeds_and_groups_are_the_same_as_in_format_6() throws IOException {
     BackupRecord.Builder send = waiting(SEND).toBuilder();
     send.getDeliveryBuilder().setSeed(ByteString.copyFromUtf8("0123456789abcdef"));
     BackupRecord.Builder call = waiting(TIMER).toBuilder();
     call.getDeliveryBuilder().getCallBuilder().setKind("hook").setKey("k").setGroup("acme");
-    Manifest first = increment(backups.full(1), List.of(send.build()));
-    Manifest second = increment(backups.full(2), List.of(call.build()));
+    increment(backups.full(1), List.of(send.build()));
+    increment(backups.full(2), List.of(call.build()));
 
-    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-6-seeds.txt"));
-    assertThat(formatOf(backups.piece(first))).isEqualTo(6);
-    assertThat(formatOf(backups.piece(second))).isEqualTo(6);
+    backups.assertSameBackupsAs(GOLDEN.resolveSibling("backup-6-seeds.txt"));
   }
 
   @Test
-  void an_entity_that_is_left_out_and_a_listed_erasure_each_need_format_7() throws IOException {
+  void entities_that_are_left_out_and_listed_erasures_are_the_same_as_ever() throws IOException {
     BackupRecord.Builder leftOut = BackupRecord.newBuilder();
     leftOut.getLeftOutBuilder().setPersistenceId("a|1").addViews("texts@2");
     BackupRecord.Builder erased = BackupRecord.newBuilder();
     erased.getErasedBuilder().setHash(IdHashes.of("a|2")).setShard(3).setGeneration(4);
-    Manifest first = increment(backups.full(1), List.of(leftOut.build()));
-    Manifest second = increment(backups.full(2), List.of(erased.build()));
+    increment(backups.full(1), List.of(leftOut.build()));
+    increment(backups.full(2), List.of(erased.build()));
 
-    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-7-decisions.txt"));
-    assertThat(formatOf(backups.piece(first))).isEqualTo(7);
-    assertThat(formatOf(backups.piece(second))).isEqualTo(7);
+    backups.assertSameBackupsAs(GOLDEN.resolveSibling("backup-7-decisions.txt"));
   }
 
   @Test
-  void a_chain_has_format_7_from_its_first_seed_of_sorted_effects_on() throws IOException {
+  void seeds_of_sorted_effects_are_the_same_as_ever() throws IOException {
     BackupRecord.Builder send = waiting(SEND).toBuilder();
     send.getDeliveryBuilder().setSeed(ByteString.copyFromUtf8("0123456789abcdef\1"));
     Manifest first = increment(backups.full(1), List.of(send.build()));
-    Manifest later = backups.increment(first, 3);
+    backups.increment(first, 3);
 
-    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-7-seeds.txt"));
-    assertThat(formatOf(backups.piece(first))).isEqualTo(7);
-    assertThat(formatOf(backups.manifest(later))).isEqualTo(7);
+    backups.assertSameBackupsAs(GOLDEN.resolveSibling("backup-7-seeds.txt"));
   }
 }

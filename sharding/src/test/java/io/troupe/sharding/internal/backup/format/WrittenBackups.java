@@ -9,6 +9,8 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.DurableState;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Moment;
+import io.troupe.sharding.internal.proto.backup.Piece;
+import io.troupe.sharding.internal.proto.cut.Checkpoint;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.spi.BackupTarget;
@@ -119,6 +121,52 @@ final class WrittenBackups {
       Files.write(golden, lines);
     }
     assertThat(lines).isEqualTo(Files.readAllLines(golden));
+  }
+
+  /**
+   * Checks that the backups of a golden file are whole, and that this directory has the same ones
+   * in the newest version. Returns the golden file's objects.
+   */
+  BackupTarget assertSameBackupsAs(Path golden) throws IOException {
+    MemoryTarget stored = new MemoryTarget();
+    List<String> names = new ArrayList<>();
+    for (String line : Files.readAllLines(golden)) {
+      String name = line.split(" ")[0];
+      byte[] old = HexFormat.of().parseHex(line.split(" ")[1]);
+      byte[] written = Files.readAllBytes(directory.resolve(name));
+      names.add(name);
+      stored.create(name, old);
+      assertThat(Envelope.versionIn(written)).as(name).isEqualTo(7);
+      assertThat(contentOf(name, written)).as(name).isEqualTo(contentOf(name, old));
+    }
+    assertThat(objects()).isEqualTo(names);
+    if (names.stream().anyMatch(it -> it.endsWith(".manifest"))) {
+      assertThat(Verification.ofAll(stored, _ -> {})).isEmpty();
+    }
+    return stored;
+  }
+
+  private static Object contentOf(String name, byte[] object) throws IOException {
+    if (name.endsWith(".manifest")) {
+      return withoutVersion(Envelope.open(name, object, Manifest.parser()));
+    } else if (name.endsWith(BackupId.CHECKPOINT_ENDING)) {
+      Checkpoint checkpoint = Envelope.open(name, object, Checkpoint.parser());
+      return checkpoint.toBuilder().setManifest(withoutVersion(checkpoint.getManifest())).build();
+    }
+    return HexFormat.of().formatHex(object, Envelope.HEADER_BYTES, object.length - Integer.BYTES);
+  }
+
+  /** Clears all that depends on the versions of a backup's objects. */
+  static Manifest withoutVersion(Manifest manifest) {
+    Manifest.Builder rest =
+        manifest.toBuilder()
+            .clearParent()
+            .clearHasDigests()
+            .clearHasCalls()
+            .clearNeedsLevel6()
+            .clearNeedsLevel7();
+    rest.getPiecesBuilderList().forEach(Piece.Builder::clearChecksum);
+    return rest.build();
   }
 
   List<String> objects() throws IOException {

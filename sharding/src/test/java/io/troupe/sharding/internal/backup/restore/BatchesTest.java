@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.backup.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.Compatibility;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.restore.Batch;
@@ -36,11 +35,6 @@ class BatchesTest {
     @Override
     public int maxCommandBytes() {
       return 16 << 20;
-    }
-
-    @Override
-    public int level() {
-      return Compatibility.NEWEST;
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,8 +46,11 @@ class ExportFormatTest {
       writer.add(record);
     }
     writer.end();
-    byte[] firstLine = writer.firstLine();
-    return new String(ByteBuffer.wrap(out.toByteArray()).put(firstLine).array(), UTF_8);
+    return out.toString(UTF_8);
+  }
+
+  private static String inVersion6(String file) {
+    return file.replaceFirst("\"version\":\\d", "\"version\":6");
   }
 
   private static void requireRefusal(byte[] file, String message) {
@@ -73,42 +75,44 @@ class ExportFormatTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("sameFiles")
-  void a_file_of_version_1_is_read_and_written_as_ever_however_it_was_saved(String file)
+  void a_file_of_version_1_is_read_and_written_in_version_6_however_it_was_saved(String file)
       throws IOException {
-    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(Files.readString(GOLDEN));
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(inVersion6(Files.readString(GOLDEN)));
   }
 
   @Test
-  void a_file_of_version_2_is_read_and_written_as_ever() throws IOException {
-    assertThat(write(read(Files.readAllBytes(WITH_ROWS)))).isEqualTo(Files.readString(WITH_ROWS));
+  void a_file_of_version_2_is_read_and_written_in_version_6() throws IOException {
+    assertThat(write(read(Files.readAllBytes(WITH_ROWS))))
+        .isEqualTo(inVersion6(Files.readString(WITH_ROWS)));
   }
 
   @Test
-  void a_file_of_version_4_is_read_and_written_as_ever_and_a_wrong_call_is_named()
+  void a_file_of_version_4_is_read_and_written_in_version_6_and_a_wrong_call_is_named()
       throws IOException {
     String file = Files.readString(WITH_ROWS.resolveSibling("export-4.jsonl"));
 
-    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(inVersion6(file));
     requireRefusal(file.replace("charge", "a b").getBytes(UTF_8), "the name of a DurableCall");
     requireRefusal(file.replace(":true", ":1").getBytes(UTF_8), "must be true or false");
   }
 
   @Test
-  void a_list_of_mends_is_read_and_written_as_ever_and_a_wrong_one_is_named() throws IOException {
+  void a_list_of_mends_is_read_and_written_in_version_6_and_a_wrong_one_is_named()
+      throws IOException {
     String file = Files.readString(WITH_ROWS.resolveSibling("export-5-mends.jsonl"));
 
-    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(inVersion6(file));
     requireRefusal(file.replace("at 3", "3").getBytes(UTF_8), "must have texts such as");
     requireRefusal(file.replace("to 5", "to 2").getBytes(UTF_8), "rising order");
     requireRefusal(file.replace("at 6", "at 7").getBytes(UTF_8), "must end at mendedAt");
   }
 
   @Test
-  void a_file_of_version_3_is_read_and_written_as_ever_and_a_wrong_digest_is_named()
+  void a_file_of_version_3_is_read_and_written_in_version_6_and_a_wrong_digest_is_named()
       throws IOException {
     String file = Files.readString(WITH_ROWS.resolveSibling("export-3.jsonl"));
 
-    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(inVersion6(file));
     requireRefusal(
         file.replace("none", "all").getBytes(UTF_8), "must be fields, fingerprint or none");
     requireRefusal(
@@ -226,19 +230,20 @@ class ExportFormatTest {
   }
 
   @Test
-  void seeds_and_groups_are_read_and_written_as_ever_and_a_wrong_one_is_named() throws IOException {
+  void seeds_and_groups_are_read_and_written_in_version_6_and_a_wrong_one_is_named()
+      throws IOException {
     String file = Files.readString(WITH_ROWS.resolveSibling("export-5-seeds.jsonl"));
 
-    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(inVersion6(file));
     requireRefusal(file.replace("0e0f", "0e").getBytes(UTF_8), "32 hexadecimal digits");
     requireRefusal(file.replace("acme", "").getBytes(UTF_8), "must have 1 to 1024 bytes");
   }
 
   @Test
-  void seeds_of_sorted_effects_need_version_6() throws IOException {
+  void seeds_of_sorted_effects_are_read_and_written() throws IOException {
     String file = Files.readString(WITH_ROWS.resolveSibling("export-6-seeds.jsonl"));
 
-    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(inVersion6(file));
     requireRefusal(file.replace("0e0f01", "0e0f02").getBytes(UTF_8), "which 01 may follow");
   }
 }

@@ -73,7 +73,7 @@ public final class BackupDecoder implements Decoder {
         choice == PIECE
             ? BackupRecords.parseFrom(rest)
             : BackupRecords.newBuilder().addRecords(RECORD).build();
-    byte[] piece = Envelope.wrap(records, 1);
+    byte[] piece = Envelope.wrap(records);
     Manifest.Builder manifest = increment.toBuilder();
     manifest
         .getPiecesBuilder(0)

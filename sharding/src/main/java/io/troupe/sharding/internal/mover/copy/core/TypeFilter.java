@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.mover.copy.core;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.mover.export.JsonLine;
@@ -60,7 +59,7 @@ public final class TypeFilter {
         ? List.of()
         : List.of(
             "left out, as their types are not chosen: %s of the named ids, such as %s"
-                .formatted(others.size(), JsonLine.shown(others.get(0))));
+                .formatted(others.size(), JsonLine.shown(others.getFirst())));
   }
 
   /** Notes that the source has an id. */
@@ -76,13 +75,6 @@ public final class TypeFilter {
       throw new Refusal(
           "the source has nothing of the type %s: name a type as it stands before the | of its persistence ids, and all plugins that hold its data"
               .formatted(String.join(" and ", notMet.stream().map(JsonLine::shown).toList())));
-    }
-  }
-
-  /** Throws a {@link Refusal} if types are chosen while some nodes would misread the notes. */
-  public void requireLevel(int level) {
-    if (!isAll() && !Feature.COPIES_BY_TYPE.isIn(level)) {
-      throw new Refusal(Feature.COPIES_BY_TYPE.refusal("a copy of some types needs"));
     }
   }
 }

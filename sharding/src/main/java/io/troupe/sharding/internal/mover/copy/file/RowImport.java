@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.mover.copy.file;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.common.sort.DiskSorter;
@@ -17,7 +16,6 @@ import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.shard.machine.backup.LoadChecksum;
-import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -91,10 +89,6 @@ public final class RowImport implements Closeable {
   private final LongAdder storedKeys = new LongAdder();
   private final LongAdder leftOut = new LongAdder();
   private boolean hasDeliveries;
-  private boolean needsLevel4;
-  private boolean hasCalls;
-  private boolean needsLevel6;
-  private boolean needsLevel7;
 
   /** The file's tally for the id whose sends and timers are being held. */
   private Tally inFile = new Tally();
@@ -114,13 +108,9 @@ public final class RowImport implements Closeable {
 
   /** Sees each record of the file. */
   public void add(BackupRecord record) throws IOException {
-    needsLevel4 |= RowRecords.needsLevel4(record);
-    hasCalls |= RowRecords.isCall(record);
-    needsLevel6 |= RowRecords.needsLevel6(record);
-    needsLevel7 |= RowRecords.needsLevel7(record);
+
     if (record.hasReceipt()) {
       keys.add(record);
-
     } else if (record.hasDelivery()) {
       hasDeliveries = true;
       deliveries.add(record);
@@ -129,19 +119,6 @@ public final class RowImport implements Closeable {
     } else if (record.hasState()) {
       deliveries.add(
           record.toBuilder().setState(record.getState().toBuilder().clearState()).build());
-    }
-  }
-
-  /** Refuses rows that some nodes would not understand. */
-  public void requireLevel() {
-    if (needsLevel7) {
-      store.require(Feature.SORTED_EFFECTS, hasCalls);
-    } else if (needsLevel6) {
-      store.require(Feature.LISTED_MENDS, hasCalls);
-    } else if (hasCalls) {
-      store.require(Feature.CALLS, hasCalls);
-    } else if (needsLevel4 || hasDeliveries || keys.count() > 0) {
-      store.require(needsLevel4 ? Feature.COMMAND_DIGESTS : Feature.ROWS, hasCalls);
     }
   }
 

@@ -48,7 +48,7 @@ final class StagedRows implements Closeable {
     sorter.drain((hash, value) -> {
       BackupRecord record = BackupRecord.parseFrom(value);
       if (!batch.isEmpty()) {
-        boolean isOtherId = !Scope.idOf(batch.get(0)).equals(Scope.idOf(record));
+        boolean isOtherId = !Scope.idOf(batch.getFirst()).equals(Scope.idOf(record));
         if (isOtherId || batch.size() == RECORDS_IN_BATCH || bytes[0] >= BYTES_IN_BATCH) {
           end(batch, isOtherId, visitor);
           bytes[0] = 0;
@@ -63,7 +63,7 @@ final class StagedRows implements Closeable {
   }
 
   private static void end(List<BackupRecord> batch, boolean isLastOfId, Visitor visitor) {
-    visitor.visit(Scope.idOf(batch.get(0)), List.copyOf(batch), isLastOfId);
+    visitor.visit(Scope.idOf(batch.getFirst()), List.copyOf(batch), isLastOfId);
     batch.clear();
   }
 

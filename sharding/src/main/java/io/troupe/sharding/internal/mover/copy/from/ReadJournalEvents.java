@@ -140,7 +140,7 @@ public final class ReadJournalEvents implements SourceEvents {
     if (parts.size() == 1 && !JournalClient.areSame(there, here.get(payload.getClass()))) {
       boolean isAdapted = !JournalClient.isIdentity(there);
       return written(
-          event.withPayload(parts.get(0)).withManifest(isAdapted ? "" : event.manifest()));
+          event.withPayload(parts.getFirst()).withManifest(isAdapted ? "" : event.manifest()));
     } else if (!JournalClient.areSame(there, here.get(payload.getClass()))) {
       throw new RefusedIdException(
           "an adapter makes %d events of its event %d: give troupe.sharding.journal that adapter"

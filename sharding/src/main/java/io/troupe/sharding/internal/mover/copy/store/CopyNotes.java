@@ -189,10 +189,9 @@ public final class CopyNotes {
     ends.forEach(
         (tag, offset) -> noteEnd(now, tag, CopiedOffsets.encode(offset), here, hasNewEvents));
     List<String> warnings = new ArrayList<>();
-    copied.ifPresent(it -> warnings.addAll(slices.save(now, here, hasNewEvents, store.level())));
-    copied.ifPresent(it ->
-        warnings.addAll(
-            slices.saveSkipped(now, type -> types.includes(type + "|"), store.level())));
+    copied.ifPresent(it -> warnings.addAll(slices.save(now, here, hasNewEvents)));
+    copied.ifPresent(
+        it -> warnings.addAll(slices.saveSkipped(now, type -> types.includes(type + "|"))));
     if (!now.build().equals(before)) {
       write(
           CopiedOffsets.journalsIn(stored).toBuilder().putJournals(journal, now.build()).build(),

@@ -86,7 +86,7 @@ record RememberedEntities(StoreRecords store, StoredObjects objects) {
                 .setForget(forget)
                 .addAllEntityIds(
                     ids.subList(from, Math.min(ids.size(), from + ENTITIES_IN_COMMAND)));
-        store.write(type + "|" + ids.get(0), Command.newBuilder().setRemember(some));
+        store.write(type + "|" + ids.getFirst(), Command.newBuilder().setRemember(some));
       }
     }
   }

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.mover.export.JsonLine;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.copy.CopiedSlices;
@@ -66,9 +65,9 @@ final class SliceEnds {
    * Replaces the skipped events of the copied types, and returns warnings. Call it after {@link
    * #save}.
    */
-  List<String> saveSkipped(CopiedJournal.Builder notes, Predicate<String> isCopied, int level) {
+  List<String> saveSkipped(CopiedJournal.Builder notes, Predicate<String> isCopied) {
     for (String type : List.copyOf(notes.getSlicesMap().keySet())) {
-      if (Feature.SKIPPED_EVENT_NOTES.isIn(level) && isCopied.test(type)) {
+      if (isCopied.test(type)) {
         notes.putSlices(
             type,
             notes.getSlicesOrThrow(type).toBuilder()
@@ -93,13 +92,8 @@ final class SliceEnds {
    * Adds the ends to the notes, and returns warnings. A copy that brings nothing new leaves the
    * offset here as it is, because entities may have written after it.
    */
-  List<String> save(CopiedJournal.Builder notes, long here, boolean hasNewEvents, int level) {
-    if (!Feature.COPIES_BY_TYPE.isIn(level) && !isEmpty()) {
-      notes.clearCompleteTo(); // so that the first copy at that level scans all events
-      return List.of(
-          "projections by slices get no offsets below compatibility level %s: upgrade all nodes, and copy again"
-              .formatted(Feature.COPIES_BY_TYPE.level()));
-    }
+  List<String> save(CopiedJournal.Builder notes, long here, boolean hasNewEvents) {
+
     byType.forEach((type, ends) -> {
       Map<Integer, SliceEnd> before =
           notes.getSlicesOrDefault(type, CopiedSlices.getDefaultInstance()).getThereMap();

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.mover.copy.core.Destination;
@@ -9,11 +8,9 @@ import io.troupe.sharding.internal.mover.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.mover.copy.core.Refusals;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.Append;
-import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CopiedEvents;
 import io.troupe.sharding.internal.proto.store.CopyEvents;
-import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -39,9 +36,6 @@ public final class StoreAppender implements Destination.Appender {
 
   /** The plan of a batch is no larger than a command. */
   private static final int EVENTS_IN_BATCH = BYTES_IN_COMMAND / Long.BYTES;
-
-  /** An entity that recovers between a claim and the write needs another claim. */
-  private static final int MAX_CLAIMS = 3;
 
   private record Waiting(int shard, History history, EventRecord event, long hash) {
     private String id() {
@@ -95,8 +89,7 @@ public final class StoreAppender implements Destination.Appender {
     this.tasks = tasks;
     this.refusals = refusals;
     this.written = written;
-    this.plan =
-        new BatchPlan(store, run, !isImport && store.shards().all().get(0).supports(Feature.MOVES));
+    this.plan = new BatchPlan(store, run, /* isKept= */ !isImport);
   }
 
   @Override
@@ -122,7 +115,7 @@ public final class StoreAppender implements Destination.Appender {
     }
     return batch.size() < EVENTS_IN_BATCH
         && batchBytes < BYTES_IN_BATCH
-        && plan.wasInterrupted(next.hash()) == plan.wasInterrupted(batch.get(0).hash());
+        && plan.wasInterrupted(next.hash()) == plan.wasInterrupted(batch.getFirst().hash());
   }
 
   static CopiedEvents.Builder begin(String id, long after, History history) {
@@ -158,7 +151,7 @@ public final class StoreAppender implements Destination.Appender {
         part.getAppendBuilder().setWriter(next.event().getWriter()).setClock(times[at]);
         parts.all.add(part);
       }
-      parts.all.get(parts.all.size() - 1).getAppendBuilder().addEvents(next.event().getEvent());
+      parts.all.getLast().getAppendBuilder().addEvents(next.event().getEvent());
       parts.bytes += next.bytes();
     }
     commands.forEach(this::send);
@@ -172,7 +165,7 @@ public final class StoreAppender implements Destination.Appender {
    * seconds ahead of the clock. It says so in its reply, also to a command without events.
    */
   private long unusedTime() {
-    if (!isImport && !hasAskedShards && storesCopies(store)) {
+    if (!isImport && !hasAskedShards) {
       reached.accumulate(copy(store.furthestShard(), source, List.of()).getClock());
       hasAskedShards = true;
     }
@@ -188,27 +181,20 @@ public final class StoreAppender implements Destination.Appender {
 
   /** If the shard refuses the parts together, they are sent one by one, to find the cause. */
   private void write(List<CopiedEvents> parts) {
-    if (storesCopies(store)) {
-      Reply reply = copy(shardOf(store, parts.get(0)), source, parts);
-      reached.accumulate(reply.getClock());
-      if (!reply.hasRefused()) {
-        parts.forEach(part -> written.add(part.getAppend().getEventsCount()));
-        return;
-      }
+    Reply reply = copy(shardOf(store, parts.getFirst()), source, parts);
+    reached.accumulate(reply.getClock());
+    if (!reply.hasRefused()) {
+      parts.forEach(part -> written.add(part.getAppend().getEventsCount()));
+      return;
     }
     for (CopiedEvents part : parts) {
       refusals.unlessRefused(
           part.getAppend().getPersistenceId(),
           () -> {
-            reached.accumulate(write(store, run, source, part));
+            reached.accumulate(write(store, source, part));
             written.add(part.getAppend().getEventsCount());
           });
     }
-  }
-
-  /** Returns whether all nodes know the command that copies events. */
-  public static boolean storesCopies(StoreRecords store) {
-    return store.shards().all().get(0).supports(Feature.COPIES);
   }
 
   private static Shard shardOf(StoreRecords store, CopiedEvents part) {
@@ -220,42 +206,10 @@ public final class StoreAppender implements Destination.Appender {
     return Blocking.await(shard.write(Command.newBuilder().setCopyEvents(copy).build()));
   }
 
-  /**
-   * Writes one part. Below level 3, that takes the commands of the journal plugin.
-   *
-   * @return the time that the shard's offsets have reached; 0 if the shard does not say
-   */
-  static long write(StoreRecords store, NodeRun run, long source, CopiedEvents part) {
-    if (storesCopies(store)) {
-      Reply reply = copy(shardOf(store, part), source, List.of(part));
-      StoreRecords.require(reply);
-      return reply.getClock();
-    }
-    Append append = part.getAppend().toBuilder().setRun(run.id()).build();
-    String id = append.getPersistenceId();
-    if (part.getFollowsDeleted() && store.describe(id).getNewest() == 0) {
-      DeleteEvents.Builder start =
-          DeleteEvents.newBuilder().setPersistenceId(id).setTo(append.getAfter()).setIsStart(true);
-      store.write(id, Command.newBuilder().setDeleteEvents(start));
-    }
-    return append.getEventsCount() > 0 ? appendWithClaim(store, run, append).getClock() : 0;
-  }
-
-  /** Claims the id only if an actor has recovered it, and has stored nothing afterwards. */
-  private static Reply appendWithClaim(StoreRecords store, NodeRun run, Append append) {
-    String id = append.getPersistenceId();
-    Reply reply = store.tryWrite(id, Command.newBuilder().setAppend(append));
-    for (int claims = 0;
-        reply.hasRefused()
-            && claims < MAX_CLAIMS
-            && store.describe(id).getNewest() == append.getAfter();
-        claims++) {
-      Claim.Builder claim =
-          Claim.newBuilder().setPersistenceId(id).setClaim(run.newRequest()).setRun(run.id());
-      store.write(id, Command.newBuilder().setClaim(claim));
-      reply = store.tryWrite(id, Command.newBuilder().setAppend(append));
-    }
+  /** Writes one part, and returns the time that the shard's offsets have reached. */
+  static long write(StoreRecords store, long source, CopiedEvents part) {
+    Reply reply = copy(shardOf(store, part), source, List.of(part));
     StoreRecords.require(reply);
-    return reply;
+    return reply.getClock();
   }
 }

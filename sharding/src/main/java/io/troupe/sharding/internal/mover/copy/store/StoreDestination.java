@@ -250,7 +250,7 @@ public final class StoreDestination implements Destination {
     if (history.getDeletedTo() == history.getHighest()
         && staged.getStored() < history.getHighest()) {
       StoreAppender.write(
-          store, run, source, StoreAppender.begin(id, history.getHighest(), history).build());
+          store, source, StoreAppender.begin(id, history.getHighest(), history).build());
     }
     remembered.write(entity);
     if (staged.getIsSnapshotStoreRead()) {

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
@@ -43,10 +42,9 @@ import troupe.shaded.protobuf.Parser;
 /** Reads and writes the records of the running store, one id at a time. All methods block. */
 public record StoreRecords(Shards shards) {
   public Pace pace() {
-    return shards.all().get(0).pace();
+    return shards.all().getFirst().pace();
   }
 
-  /** Below compatibility level 3, it may give the highest sequence number alone. */
   public Done describe(String id) {
     Reply reply =
         Blocking.await(
@@ -80,10 +78,9 @@ public record StoreRecords(Shards shards) {
   /** Returns whether a mend in this store has replaced snapshots of an id, and was not undone. */
   boolean hasMendedSnapshots(String id) {
     ReadMendStatus.Builder status = ReadMendStatus.newBuilder().setPersistenceId(id);
-    return shards.of(id).supports(Feature.MENDS)
-        && first(id, Query.newBuilder().setMendStatus(status))
-            .filter(item -> parse(item, MendStatus.parser()).getLast().hasDropFrom())
-            .isPresent();
+    return first(id, Query.newBuilder().setMendStatus(status))
+        .filter(item -> parse(item, MendStatus.parser()).getLast().hasDropFrom())
+        .isPresent();
   }
 
   static Criteria.Builder between(long first, long last) {
@@ -205,11 +202,6 @@ public record StoreRecords(Shards shards) {
       }
     }
     return false;
-  }
-
-  /** Returns the compatibility level. */
-  public int level() {
-    return shards.all().get(0).level();
   }
 
   /** Returns an offset that no stored event exceeds, and that all later ones do. */

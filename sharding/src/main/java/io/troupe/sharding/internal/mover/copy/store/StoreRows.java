@@ -1,8 +1,6 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.admin.job.Blocking;
-import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
@@ -18,21 +16,11 @@ import java.util.function.Consumer;
 
 /** The keys, sends and timers of the running store, as an import sees them. All methods block. */
 public record StoreRows(NodeRun run, Shards shards) {
-  /** Throws a {@link Refusal} unless all nodes understand a feature that rows need. */
-  public void require(Feature needed, boolean hasCalls) {
-    if (!shards.all().get(0).supports(needed)) {
-      throw new Refusal(
-          needed.refusal(
-              "the file holds mends or has %s, which need"
-                  .formatted(hasCalls ? "calls" : "keys, sends or timers")));
-    }
-  }
-
   /** Visits the sends and timers of an id, a page at a time. */
   public void read(String id, Consumer<List<Delivery>> visitor) {
     Shard shard = shards.of(id);
     ReadDeliveries.Builder query = ReadDeliveries.newBuilder().setPersistenceId(id);
-    boolean hasMore = shard.supports(Feature.ROWS);
+    boolean hasMore = true;
     while (hasMore) {
       Deliveries page =
           Blocking.await(shard.readRows(Query.newBuilder().setDeliveries(query))).getDeliveries();

@@ -8,7 +8,6 @@ import io.troupe.sharding.internal.mover.copy.core.SharedTags;
 import io.troupe.sharding.internal.mover.copy.core.StagedIds;
 import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
 import io.troupe.sharding.internal.mover.copy.store.CopyNotes;
-import io.troupe.sharding.internal.mover.copy.store.StoreAppender;
 import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
 import io.troupe.sharding.internal.mover.export.Scope;
 import io.troupe.sharding.internal.mover.source.SourceIndex;
@@ -113,7 +112,7 @@ public final class DestinationIndex {
 
   /** Notes the offsets from which projections go on there, and returns warnings. */
   public List<String> noteOffsets(StoreRecords store, NodeRun run, Job job) {
-    if (plugins.journal().isEmpty() || !StoreAppender.storesCopies(store)) {
+    if (plugins.journal().isEmpty()) {
       return List.of();
     }
     CopyNotes notes = new CopyNotes(store, plugins.journal().get(), types);

@@ -97,7 +97,7 @@ final class OtherJournal implements Targets.Journal {
       events.add(withTags(objects.event(id, record), Set.copyOf(record.getEvent().getTagsList())));
     }
     if (isCassandra && !standIns.beginWrite(id)) {
-      recoverInCassandra(id, records.get(0).getPrevious());
+      recoverInCassandra(id, records.getFirst().getPrevious());
     }
     write(events);
     standIns.endWrite(id);
@@ -149,7 +149,7 @@ final class OtherJournal implements Targets.Journal {
     Blocking.await(journal.write(events))
         .ifPresent(why -> {
           throw new RefusedIdException(
-              "the journal rejects its event " + events.get(0).sequenceNr() + ": " + why);
+              "the journal rejects its event " + events.getFirst().sequenceNr() + ": " + why);
         });
   }
 

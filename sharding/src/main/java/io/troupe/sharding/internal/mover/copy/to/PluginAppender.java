@@ -52,7 +52,7 @@ final class PluginAppender implements Destination.Appender {
   private boolean follows(String id, EventRecord event) {
     return !batch.isEmpty()
         && id.equals(batchId)
-        && Entity.numberOf(event) == Entity.numberOf(batch.get(batch.size() - 1)) + 1;
+        && Entity.numberOf(event) == Entity.numberOf(batch.getLast()) + 1;
   }
 
   @Override

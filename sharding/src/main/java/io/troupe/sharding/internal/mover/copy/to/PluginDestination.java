@@ -242,11 +242,11 @@ public final class PluginDestination implements Destination, AutoCloseable {
   /** A write that has failed may be stored all the same. */
   private int append(String id, List<EventRecord> events, boolean isRepeated) {
     Targets.Journal other = requireNonNull(journal);
-    if (!isRepeated || other.highest(id) < Entity.numberOf(events.get(0))) {
+    if (!isRepeated || other.highest(id) < Entity.numberOf(events.getFirst())) {
       other.append(id, events);
-    } else if (!other.has(id, events.get(0))) {
+    } else if (!other.has(id, events.getFirst())) {
       throw new RefusedIdException(
-          "another writer has stored its event " + Entity.numberOf(events.get(0)));
+          "another writer has stored its event " + Entity.numberOf(events.getFirst()));
     }
     return events.size();
   }

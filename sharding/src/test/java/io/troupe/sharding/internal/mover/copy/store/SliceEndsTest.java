@@ -48,7 +48,7 @@ class SliceEndsTest {
 
   @Test
   void a_reader_goes_on_only_if_it_has_seen_the_last_event_of_its_own_slices() {
-    ends.save(notes, HERE, true, 4);
+    ends.save(notes, HERE, true);
 
     assertThat(translate("Cart|a", 3, LATE)).isEqualTo(HERE);
     assertThat(translate("Cart|b", 1, EARLY)).isEqualTo(HERE);
@@ -65,25 +65,18 @@ class SliceEndsTest {
 
   @Test
   void a_copy_that_brings_nothing_skips_nothing() {
-    ends.save(notes, HERE, true, 4);
-    ends.save(notes, HERE + 9, false, 4);
+    ends.save(notes, HERE, true);
+    ends.save(notes, HERE + 9, false);
 
     assertThat(translate("Cart|a", 3, LATE)).isEqualTo(HERE);
   }
 
   @Test
-  void skipped_events_are_noted_from_level_5_and_stop_only_the_readers_of_their_slices()
-      throws IOException {
+  void skipped_events_are_noted_and_stop_only_the_readers_of_their_slices() throws IOException {
     ends.addSkipped("totals", "Cart|a", ChronoUnit.MICROS.between(Instant.EPOCH, LATE));
-    ends.save(notes, HERE, true, 4);
-    CopiedJournal ofLevel4 = notes.build();
-    assertThat(ends.saveSkipped(notes, type -> true, 4))
-        .singleElement()
-        .asString()
-        .contains("totals");
-    assertThat(notes.build()).isEqualTo(ofLevel4);
+    ends.save(notes, HERE, true);
 
-    ends.saveSkipped(notes, type -> true, 5);
+    assertThat(ends.saveSkipped(notes, type -> true)).singleElement().asString().contains("totals");
 
     assertThat(translate("Cart|b", 1, EARLY)).isEqualTo(HERE);
     assertThatIllegalArgumentException()
@@ -93,14 +86,8 @@ class SliceEndsTest {
   }
 
   @Test
-  void nothing_is_noted_below_level_4() {
-    assertThat(ends.save(notes, HERE, true, 3)).singleElement().asString().contains("level 4");
-    assertThat(notes.getSlicesMap()).isEmpty();
-  }
-
-  @Test
   void the_notes_of_level_4_have_the_bytes_of_the_golden_file() throws IOException {
-    ends.save(notes, HERE, true, 4);
+    ends.save(notes, HERE, true);
     notes.putChoices(
         "Cart|Order",
         CopiedChoice.newBuilder()

@@ -367,10 +367,8 @@ class LoadingTest {
     assertThat(fresh.write("a|0", inTerm(1, remember("a", true, "0"))).hasDone()).isTrue();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void an_increment_brings_a_cut_until_the_entity_deletes_events_and_only_at_level_5(
-      boolean isAtLevel5) throws IOException {
+  @Test
+  void an_increment_brings_a_cut_until_the_entity_deletes_events() throws IOException {
     for (String id : List.of("a|0", "a|1")) {
       old.write(id, saveSnapshot(id, 1, 1, "state"));
       old.write(id, GuestCommands.by(0, 1, Commands.deleteEvents(id, 1)));
@@ -382,9 +380,6 @@ class LoadingTest {
     backUp();
     old.write("a|1", GuestCommands.by(0, 1, Commands.deleteEvents("a|1", 2)));
     Manifest last = backUp();
-    if (!isAtLevel5) {
-      fresh.stayBelowLevel3();
-    }
 
     assertThat(restore(BackupChoice.newest())).isEqualTo(done(last));
 
@@ -397,7 +392,7 @@ class LoadingTest {
           .filter(KeyedValue::getIsCut)
           .forEach(entity -> cut.add(entity.getKey().toStringUtf8()));
     }
-    assertThat(cut).isEqualTo(isAtLevel5 ? List.of("0") : List.of());
+    assertThat(cut).containsExactly("0");
   }
 
   private static Command inTerm(long term, Command command) {

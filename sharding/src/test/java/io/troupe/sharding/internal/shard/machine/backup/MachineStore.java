@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.FrozenState;
-import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.NodeId;
@@ -102,7 +101,7 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   private final List<ShardMachine> machines = new ArrayList<>();
   private final List<ReplicaLink> links = new ArrayList<>();
   private long index;
-  private boolean storesRows = true;
+
   private boolean loadsBesideLog;
   private int loadsUntilFailure = -1;
 
@@ -181,10 +180,6 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
     loadsBesideLog = isWanted;
   }
 
-  void stayBelowLevel3() {
-    storesRows = false;
-  }
-
   /** Restores a backup into these shards, as one job. */
   AdminResult<Backup> restore(
       BackupTarget source, BackupChoice choice, long nowMillis, Consumer<Progress> progress) {
@@ -206,11 +201,6 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   @Override
   public int maxCommandBytes() {
     return 4 << 10;
-  }
-
-  @Override
-  public int level() {
-    return storesRows ? Compatibility.NEWEST : 2;
   }
 
   @Override

@@ -25,7 +25,6 @@ import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
-import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
@@ -313,21 +312,6 @@ class RowsRoundTripTest {
     store(store, "a|0", rows().addTimers(timer("t", TIME)));
     assertThat(backUp(store).getHasRows()).isTrue();
     assertThat(backUp(store).getHasRows()).isTrue();
-  }
-
-  @Test
-  void a_cluster_below_level_3_refuses_rows_and_stays_empty() throws IOException {
-    MachineStore old = newStore(2);
-    store(old, "a|0", rows().addTimers(timer("t", TIME)));
-    backUp(old);
-    MachineStore store = newStore(2);
-    store.stayBelowLevel3();
-
-    assertThat(store.restore(target, BackupChoice.newest(), TIME, progress -> {}))
-        .isInstanceOf(AdminResult.Refused.class)
-        .asString()
-        .contains("has keys, sends or timers", "troupe.compatibility.max-level");
-    assertThat(store.stages()).containsOnly(LoadStatus.Stage.EMPTY);
   }
 
   private static Command importing(ImportRows.Builder step) {

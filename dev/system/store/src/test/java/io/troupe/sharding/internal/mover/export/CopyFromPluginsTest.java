@@ -7,7 +7,6 @@ import static io.troupe.sharding.internal.mover.export.TestStore.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.leveldb.LeveldbReadJournal;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
@@ -283,7 +282,7 @@ class CopyFromPluginsTest {
               throw new IllegalStateException("interrupted");
             }
           };
-      await(shards.of(small).await(Feature.MOVES, "moving a read model needs"));
+
       Job job = new Job(JobKind.COPY, "copy", interrupting, Runnable::run);
       assertThat(job.call(() -> new Copies(first.kit().system()).copyFrom(source, job)))
           .isInstanceOf(AdminResult.Unknown.class);

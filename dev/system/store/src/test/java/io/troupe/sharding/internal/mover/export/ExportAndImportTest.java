@@ -64,6 +64,7 @@ class ExportAndImportTest {
 
   private static List<String> withoutOffsets(Path file) throws IOException {
     return Files.readAllLines(file).stream()
+        .skip(1) // the version
         .map(line -> line.replaceFirst("\"offset\":\"\\d+\",", ""))
         .toList();
   }
@@ -147,7 +148,6 @@ class ExportAndImportTest {
         .containsOnlyKeys("Twin|berta");
   }
 
-  /** A shard at level 1 keeps them all. */
   @Test
   void of_snapshots_with_one_number_the_last_is_imported() throws IOException {
     Path in = golden("Again");
