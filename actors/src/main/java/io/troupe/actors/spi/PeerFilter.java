@@ -26,10 +26,8 @@ public interface PeerFilter {
   /**
    * One run of another node.
    *
-   * @param says its introduction or its refusal; empty if it has no filter, or an earlier release
+   * @param says its introduction or its refusal; empty if it has no filter
    * @param refuses whether it turns this node away
-   * @param isOfEarlierRelease whether its release may have no filters
-   * @param isTooOld whether it does not understand this node's compatibility level
    * @param isClone whether it is of another cluster, which runs on copies of the same disks. It is
    *     then turned away whatever the filter says
    */
@@ -39,21 +37,7 @@ public interface PeerFilter {
       long incarnation,
       String says,
       boolean refuses,
-      boolean isOfEarlierRelease,
-      boolean isTooOld,
-      boolean isClone) {
-    /** Makes a visitor that is of no clone. */
-    public Visitor(
-        NodeId node,
-        String address,
-        long incarnation,
-        String says,
-        boolean refuses,
-        boolean isOfEarlierRelease,
-        boolean isTooOld) {
-      this(node, address, incarnation, says, refuses, isOfEarlierRelease, isTooOld, false);
-    }
-  }
+      boolean isClone) {}
 
   /** Returns what this node says of itself in each hello. */
   String introduction();

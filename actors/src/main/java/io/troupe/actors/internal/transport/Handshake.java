@@ -146,17 +146,9 @@ final class Handshake {
         .filter(peer -> peer.incarnation() == hello.incarnation() && peer.hasDirectoryOf(hello));
   }
 
-  private PeerFilter.Visitor visitor(Hello hello, boolean isClone) {
-    int understood = hello.levels().understood();
+  private static PeerFilter.Visitor visitor(Hello hello, boolean isClone) {
     return new PeerFilter.Visitor(
-        hello.node(),
-        hello.address(),
-        hello.incarnation(),
-        hello.says(),
-        hello.refuses(),
-        understood < Greeter.OF_REFUSALS.inUse(),
-        understood < setup.level().level(),
-        isClone);
+        hello.node(), hello.address(), hello.incarnation(), hello.says(), hello.refuses(), isClone);
   }
 
   /**

@@ -44,14 +44,12 @@ public final class DowningSimulation {
     int copies = stores.length() >= 5 && random.nextBoolean() ? 5 : 3;
     this.voters = pick(stores, copies);
     shards.addAll(List.of(pick(stores, copies), pick(stores, copies)));
+    String singletonHosts = pick(members, random.nextInt(2));
+    // The faults of the fixed seeds rest on these two draws.
+    random.nextInt(4);
+    ofPorts.nextBoolean();
     DowningWorld.Setup setup =
-        new DowningWorld.Setup(
-            members,
-            pick(members, random.nextInt(2)),
-            Math.max(
-                2 + random.nextInt(4),
-                ofPorts.nextBoolean() ? DowningWorld.LEVEL_WITHOUT_ARTERY : 0),
-            random.nextBoolean());
+        new DowningWorld.Setup(members, singletonHosts, random.nextBoolean());
     story.add(setup + ", ring " + voters + ", shards " + shards);
     this.world = new DowningWorld(Letters.placement(voters, shards, Map.of()), setup);
   }

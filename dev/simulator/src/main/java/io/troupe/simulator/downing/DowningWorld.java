@@ -23,11 +23,9 @@ import java.util.stream.Collectors;
  * Members that run {@link Downing} in rounds, under a {@link DowningCheck}. The members x and y
  * have no Troupe. A downed member that has a link to another learns that from the gossip. Otherwise
  * it is removed and quarantined, and runs on with the members that it knew. Reports of downing and
- * of health take Artery, and from level 5 also Troupe's own port.
+ * of health take Artery, and also Troupe's own port if there is one.
  */
 final class DowningWorld {
-  /** The released level of {@code Feature.WITHOUT_ARTERY}. This simulation knows no actors. */
-  static final int LEVEL_WITHOUT_ARTERY = 5;
 
   static final int DOWN_AFTER = 8;
 
@@ -36,10 +34,9 @@ final class DowningWorld {
 
   /**
    * @param singletonHosts the members that may run a singleton
-   * @param level of compatibility
    * @param hasDirectPort whether nodes of the store still hear each other in a quarantine
    */
-  record Setup(String members, String singletonHosts, int level, boolean hasDirectPort) {}
+  record Setup(String members, String singletonHosts, boolean hasDirectPort) {}
 
   /** A node's last answer to the health of another, in a round of that other node. */
   private record Answer(int round, Set<NodeId> heard) {}
@@ -67,8 +64,7 @@ final class DowningWorld {
                   /* isOnlySeed= */ false,
                   () -> hostsSingleton(node),
                   this::notCounting,
-                  this::areLinksWhole,
-                  setup::level));
+                  this::areLinksWhole));
     }
 
     private void survey() {
@@ -319,7 +315,7 @@ final class DowningWorld {
 
   /** Returns whether reports can take Troupe's own port. */
   boolean hasOwnPort() {
-    return setup.hasDirectPort() && setup.level() >= LEVEL_WITHOUT_ARTERY;
+    return setup.hasDirectPort();
   }
 
   /** Returns the nodes with replicas that a node hears, itself included. */

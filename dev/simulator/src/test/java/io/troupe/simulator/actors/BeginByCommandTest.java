@@ -68,8 +68,7 @@ class BeginByCommandTest extends BootstrapSteps {
       value = {
         "troupe.sharding.shards = 5 | node n3 has troupe.sharding.shards = 5, not 2",
         "troupe.sharding.bootstrap = automatic | node n3 does not wait for a command",
-        "troupe.raft.begin-groups = off | node n3 has troupe.raft.begin-groups = off",
-        "troupe.compatibility.max-level = 6 | needs compatibility level 7"
+        "troupe.raft.begin-groups = off | node n3 has troupe.raft.begin-groups = off"
       })
   @Tag("ci")
   @OwnWorld

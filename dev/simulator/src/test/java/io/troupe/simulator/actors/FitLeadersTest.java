@@ -288,16 +288,6 @@ class FitLeadersTest extends StoreSteps {
 
   @Test
   @Tag("full")
-  @Given(settings = "troupe.compatibility.max-level = 4")
-  void the_nodes_send_nothing_of_their_fitness_while_an_earlier_release_may_run() {
-    world.cut(0, 1, ofSeconds(5));
-
-    assertThat(countNotes(ofSeconds(40))).isZero();
-    assertThat(world.areLeadersSpread(2)).isTrue();
-  }
-
-  @Test
-  @Tag("full")
   void idle_nodes_compare_their_fitness_twice_a_minute_also_while_a_node_is_dead() {
     // A question and an answer, from each node to each other.
     assertThat(countNotes(ofSeconds(60))).isBetween(1, 2 * 2 * 6);

@@ -14,7 +14,6 @@ import io.troupe.sharding.spi.NodeHealth;
 import io.troupe.sharding.spi.StorePresence;
 import io.troupe.simulator.SimulatedNetwork;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -141,19 +140,6 @@ class HealthTest extends StoreSteps {
     world.pass(Duration.ofSeconds(20));
 
     assertThat(messages[0]).isBetween(1, 3 * 2 * 2 * 4);
-  }
-
-  @Test
-  @Given(settings = "troupe.compatibility.max-level = 1")
-  void beside_an_older_release_nobody_is_asked_and_no_stop_is_called_safe() {
-    List<String> sent = new ArrayList<>();
-    world.lose(parcel -> isAboutHealth(parcel) && sent.add(parcel.kind()));
-    world.pass(A_WHILE);
-
-    assertThat(canStop(N2).reasons().toString()).contains("compatibility level 1");
-    assertThat(world.admin(0).readiness().isYes()).isTrue();
-    assertThat(health(0).problems()).isEmpty();
-    assertThat(sent).isEmpty();
   }
 
   @Test
@@ -363,17 +349,12 @@ class HealthTest extends StoreSteps {
     assertThat(codes(1)).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "troupe.sharding.replace-lost-disk-after = off",
-        "troupe.compatibility.max-level = 5"
-      })
+  @Test
   @OwnWorld
-  void a_lost_disk_is_left_to_the_operator_with(String setting) {
+  void a_lost_disk_is_left_to_the_operator_if_the_replacement_is_off() {
     run(
         3,
-        "troupe.sharding.replace-lost-disk-after = 10s\n" + setting,
+        "troupe.sharding.replace-lost-disk-after = off",
         () -> {
           loseDisk(2);
           world.pass(Duration.ofSeconds(75));

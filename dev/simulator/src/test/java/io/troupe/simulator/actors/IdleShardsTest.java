@@ -43,16 +43,6 @@ class IdleShardsTest extends StoreSteps {
   }
 
   @Test
-  @Given(settings = "troupe.compatibility.max-level = 2")
-  void a_cluster_at_level_2_passes_offsets_by_writes() {
-    world.lose(parcel -> {
-      assertThat(parcel.kind()).isNotEqualTo("byte[]");
-      return false;
-    });
-    assertThat(writesOfReaderFor(3)).isGreaterThanOrEqualTo(3 * (SHARDS - 1));
-  }
-
-  @Test
   void late_events_are_not_skipped_through_lost_promises_failovers_and_restarts() {
     lateEventsAfter(() -> {});
     lateEventsAfter(() -> world.node(2).pause());

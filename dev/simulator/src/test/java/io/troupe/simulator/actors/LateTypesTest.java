@@ -25,17 +25,6 @@ class LateTypesTest extends StoreSteps {
 
   @Test
   void a_restarted_node_gets_its_shards_when_it_has_started_all_types() {
-    startLate();
-  }
-
-  @Test
-  @Tag("full")
-  @Given(settings = "troupe.compatibility.max-level = 3")
-  void a_restarted_node_also_waits_among_nodes_that_do_not_say_what_they_use() {
-    startLate();
-  }
-
-  private void startLate() {
     Callers late = new Callers(world, "Late").startTypeOn(0, 1, 2);
     restart(1);
     late.keepSendingFrom(0);

@@ -113,15 +113,6 @@ class MissedLogTest extends StoreSteps {
 
   @Test
   @Tag("full")
-  @Given(settings = "troupe.compatibility.max-level = 6")
-  void below_level_7_the_leader_keeps_the_log_all_the_same() {
-    fillAndMiss(20);
-    comeBack();
-    assertThat(copies).isEmpty();
-  }
-
-  @Test
-  @Tag("full")
   void a_node_that_has_missed_a_half_gets_one_copy() {
     fillAndMiss(200);
     assertThat(List.of(leader, other)).noneMatch(this::keeps);

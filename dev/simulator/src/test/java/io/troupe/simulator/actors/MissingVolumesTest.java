@@ -2,9 +2,6 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
 import io.troupe.sharding.ring.Finding;
@@ -21,7 +18,6 @@ import org.junit.jupiter.api.Test;
     nodes = 6,
     settings = "troupe.sharding { founding-nodes = [n1, n2, n3, n4, n5, n6], shards = 3 }")
 class MissingVolumesTest extends StoreSteps {
-  private static final String LEVEL_6 = "troupe.compatibility.max-level = 6";
   private static final Duration A_WHILE = Duration.ofSeconds(12);
 
   /** A shard without whose nodes the ring group has a majority, and an id in that shard. */
@@ -61,18 +57,14 @@ class MissingVolumesTest extends StoreSteps {
     requireWhole();
   }
 
+  /** An upgraded store has such shards. */
   @Test
   @Tag("ci")
-  @Given(settings = LEVEL_6)
-  void an_idle_shard_of_an_upgraded_store_is_recorded_once_the_level_has_risen() {
-    world.get(statesAt(others.get(0)).upsertObject(id, 1, "first", ""));
-    for (int node = 0; node < 6; node++) {
-      assertThat(world.store(node).ring().client().newestState().toString())
-          .doesNotContain("begun");
-      liftLevel(node);
-      world.restart(node);
-      world.pass(Duration.ofSeconds(2));
-    }
+  void an_idle_shard_with_data_and_without_a_record_is_recorded() {
+    writeWithoutRecord();
+    holders.forEach(world::kill); // so that the write cannot make the record
+
+    world.all().forEach(ActorNode::restart);
     world.pass(A_WHILE);
 
     startWithoutVolumes();
@@ -84,21 +76,15 @@ class MissingVolumesTest extends StoreSteps {
 
   @Test
   @Tag("ci")
-  @Given(settings = LEVEL_6)
   void no_write_is_acknowledged_before_the_ring_group_has_the_record() {
-    others.forEach(world::kill);
-    IntStream.range(0, 6).forEach(this::liftLevel);
-    for (int node : holders) {
-      world.restart(node);
-      ReplicaHost.get(world.system(node)).compatibility().require(Compatibility.NEWEST);
-    }
-    CompletableFuture<?> write = result(statesAt(holders.get(0)).upsertObject(id, 1, "first", ""));
-    world.pass(A_WHILE);
-    assertThat(world.shardsAt(holders.get(0)).get(shard).leader()).isPresent();
+    CompletableFuture<?> write = writeWithoutRecord();
     assertThat(write).isNotDone();
 
     others.forEach(node -> world.node(node).restart());
     world.get(write);
+    assertThat(isRecordedAt(holders.getFirst())).isTrue();
+    world.pass(A_WHILE); // the ring group of a new store has all six founders as voters
+
     startWithoutVolumes();
     requireShardWaits();
 
@@ -109,10 +95,7 @@ class MissingVolumesTest extends StoreSteps {
   @Test
   @Tag("ci")
   void a_shard_that_has_not_begun_still_begins_after_one_of_its_nodes_has_lost_its_disk() {
-    IntStream.range(0, 6).forEach(world::kill);
-    world.all().forEach(ActorNode::wipe);
-    world.forgetTerms();
-    world.all().forEach(ActorNode::restart);
+    startEmptyCluster();
     world.await("no store is founded", () -> !world.placements().isEmpty());
 
     world.kill(holders.get(0));
@@ -123,11 +106,31 @@ class MissingVolumesTest extends StoreSteps {
     world.get(statesAt(others.get(0)).upsertObject(id, 1, "first", ""));
   }
 
-  private void liftLevel(int node) {
-    world
-        .all()
-        .get(node)
-        .configure(ConfigFactory.parseString("troupe.compatibility.max-level = newest"));
+  private void startEmptyCluster() {
+    IntStream.range(0, 6).forEach(world::kill);
+    world.all().forEach(ActorNode::wipe);
+    world.forgetTerms();
+    world.all().forEach(ActorNode::restart);
+  }
+
+  /** Has the shard of a new store begin and take a write while the ring group has no majority. */
+  private CompletableFuture<?> writeWithoutRecord() {
+    startEmptyCluster();
+    world.await(
+        "the shard's nodes know no store",
+        () -> holders.stream().allMatch(it -> world.store(it).ring().placement().isPresent()));
+    others.forEach(world::kill);
+
+    CompletableFuture<?> write =
+        result(statesAt(holders.getFirst()).upsertObject(id, 1, "first", ""));
+    world.pass(A_WHILE);
+    assertThat(world.shardsAt(holders.getFirst()).get(shard).leader()).isPresent();
+    assertThat(holders).noneMatch(this::isRecordedAt);
+    return write;
+  }
+
+  private boolean isRecordedAt(int node) {
+    return world.store(node).ring().client().begunShards().test(shard);
   }
 
   private void startWithoutVolumes() {

@@ -3,10 +3,13 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ViewNotReadyException;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.views.KeepViews;
+import io.troupe.sharding.internal.proto.views.RebuildRows;
+import io.troupe.sharding.internal.proto.views.RowsOfView;
 import io.troupe.sharding.spi.StoredViews;
 import io.troupe.simulator.Loss;
 import java.net.URI;
@@ -182,15 +185,17 @@ class OutsidersTest extends StoreSteps {
 
   @Test
   @Tag("full")
-  @Given(settings = "troupe.compatibility.max-level = 4")
-  void a_view_that_lacks_a_long_id_at_level_4_stays_open_at_level_5_and_names_it() {
-    diaries.start(false).write("long" + "x".repeat(2_000), "a");
+  void a_stored_view_that_lacks_a_long_id_stays_open_and_names_it() {
+    String id = "long" + "x".repeat(2_000);
+    diaries.start(false).write(id, "a");
     diaries.write("sso|4711", "b");
-    diaries.upgrade();
-    assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "b"));
+    // Below level 5, a view was built without checks of its ids, and a long id got no rows.
+    KeepViews keep = KeepViews.newBuilder().setType("Diary").addViews("texts").build();
+    world
+        .shardsAt(0)
+        .forEach(it -> world.get(it.write(Command.newBuilder().setKeepViews(keep).build())));
+    rebuildRows("Diary|" + id, RowsOfView.newBuilder().setView("texts"));
 
-    Config raised = ConfigFactory.parseString("troupe.compatibility.max-level = 5");
-    world.all().forEach(node -> node.configure(raised));
     diaries.upgrade();
     world.pass(Duration.ofSeconds(10));
 
@@ -288,12 +293,9 @@ class OutsidersTest extends StoreSteps {
 
   @Test
   @Tag("full")
-  @Given(settings = "troupe.compatibility.max-level = 6")
   void an_entity_that_was_left_out_at_level_6_stays_so_and_its_erasure_ends_that() {
     breakViewForBen();
-    assertThat(leaveOut("ben")).isInstanceOf(AdminResult.Done.class);
-    Config raised = ConfigFactory.parseString("troupe.compatibility.max-level = 7");
-    world.all().forEach(node -> node.configure(raised));
+    rebuildRows("Diary|ben", RowsOfView.newBuilder().setView("texts").setIsLeftOut(true));
     diaries.upgrade();
     world.pass(Duration.ofSeconds(70));
 
@@ -302,6 +304,17 @@ class OutsidersTest extends StoreSteps {
 
     requireDone(world.admin(0).erase("Diary", "ben", progress -> {}));
     assertThat(diaries.write("ben", Diaries.BAD)).isFalse();
+  }
+
+  /** Writes the command without the fields of levels 5 and 7, as old logs have it. */
+  private void rebuildRows(String persistenceId, RowsOfView.Builder rows) {
+    RebuildRows.Builder rebuild = RebuildRows.newBuilder().setLastMark(Long.MAX_VALUE);
+    rebuild.addEntitiesBuilder().setPersistenceId(persistenceId).addViews(rows);
+    world.get(
+        world
+            .shards(0)
+            .of(persistenceId)
+            .write(Command.newBuilder().setRebuildRows(rebuild).build()));
   }
 
   private String problems() {

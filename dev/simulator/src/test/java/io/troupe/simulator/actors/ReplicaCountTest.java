@@ -62,12 +62,6 @@ class ReplicaCountTest extends StoreSteps {
   }
 
   @Test
-  @Given(settings = "troupe.compatibility.max-level = 3")
-  void the_number_stays_while_a_node_may_be_of_an_earlier_release() {
-    assertRefused(1, "level 4");
-  }
-
-  @Test
   @Given(nodes = 5)
   void two_survivors_recover_a_store_that_was_being_lowered() {
     change(5);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.Loss;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -64,18 +63,15 @@ class SecondNodeTest extends StoreSteps {
 
   @Test
   @OwnWorld
-  void the_node_keeps_its_replicas_if_two_are_wanted_or_the_founder_may_be_of_an_earlier_release() {
-    for (String why :
-        List.of("troupe.sharding.replicas = 2", "troupe.compatibility.max-level = 4")) {
-      run(
-          2,
-          why,
-          () -> {
-            leave(1);
-            assertThat(placement().members()).hasSize(2);
-            assertThat(world.problemsAt(0).toString()).doesNotContain("to go back to one node");
-          });
-    }
+  void the_node_keeps_its_replicas_if_two_are_wanted() {
+    run(
+        2,
+        "troupe.sharding.replicas = 2",
+        () -> {
+          leave(1);
+          assertThat(placement().members()).hasSize(2);
+          assertThat(world.problemsAt(0).toString()).doesNotContain("to go back to one node");
+        });
   }
 
   @Test

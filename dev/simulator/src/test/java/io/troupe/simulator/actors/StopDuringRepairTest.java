@@ -62,18 +62,13 @@ class StopDuringRepairTest extends StoreSteps {
     assertThat(running()).containsExactly(0, 2);
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "troupe.sharding.replace-lost-disk-after = off",
-        "troupe.compatibility.max-level = 5"
-      })
+  @Test
   @Tag("ci")
   @OwnWorld
-  void no_node_waits_for_a_disk_that_the_store_does_not_fill(String setting) {
+  void no_node_waits_for_a_disk_that_the_store_does_not_fill() {
     run(
         3,
-        setting,
+        "troupe.sharding.replace-lost-disk-after = off",
         () -> {
           loseThirdDisk();
           world.shutDown(1);

@@ -22,17 +22,17 @@ class DowningSimulationTest {
   private static final Placement THREE = Letters.placement("abc", List.of("abc", "abc"), Map.of());
 
   private static DowningWorld world(String members, String singletonHosts) {
-    return new DowningWorld(THREE, new DowningWorld.Setup(members, singletonHosts, 5, true));
+    return new DowningWorld(THREE, new DowningWorld.Setup(members, singletonHosts, true));
   }
 
   private static DowningWorld three(boolean hasDirectPort) {
-    return new DowningWorld(THREE, new DowningWorld.Setup("abc", "", 5, hasDirectPort));
+    return new DowningWorld(THREE, new DowningWorld.Setup("abc", "", hasDirectPort));
   }
 
   private static DowningWorld five(String singletonHosts) {
     return new DowningWorld(
         Letters.placement("abcde", List.of("abcde", "abcde"), Map.of()),
-        new DowningWorld.Setup("abcde", singletonHosts, 5, true));
+        new DowningWorld.Setup("abcde", singletonHosts, true));
   }
 
   private static void assertEnded(DowningWorld world, String ended) {
@@ -78,13 +78,6 @@ class DowningSimulationTest {
   }
 
   @Test
-  void without_reports_a_member_is_not_downed_as_it_would_keep_its_singleton() {
-    DowningWorld world = new DowningWorld(THREE, new DowningWorld.Setup("abcx", "x", 1, true));
-
-    assertThat(world.cut("x", "abc").run(LONG).downed).isEmpty();
-  }
-
-  @Test
   void a_short_cut_downs_nobody() {
     DowningWorld world = world("abc", "a");
 
@@ -113,7 +106,7 @@ class DowningSimulationTest {
     DowningWorld world =
         new DowningWorld(
             Letters.placement("abcde", List.of("abc", "cde"), Map.of()),
-            new DowningWorld.Setup("abcde", "c", 3, true));
+            new DowningWorld.Setup("abcde", "c", true));
 
     assertEnded(world.cut("ab", "cde").run(LONG), "");
   }
@@ -132,26 +125,19 @@ class DowningSimulationTest {
       delimiter = '|',
       textBlock =
           """
-          # case                                    | singletons | by | of | ended | without the own port | at level 4
-          a node quarantines all                    | ''  | c | abxy | c | c  | c
+          # case                                    | singletons | by | of | ended | without the own port
+          a node quarantines all                    | ''  | c | abxy | c | c
           the same, and all may run singletons      | abc | c | abxy | c | c  | c
-          a member without Troupe quarantines all   | ''  | x | abcy | x | x  | x
-          a node quarantines another                | ''  | c | a    | a | '' | ''
-          a node quarantines one without Troupe     | ''  | c | x    | x | x  | x
-          a node quarantines one without replicas   | ''  | c | g    | g | g  | g
+          a member without Troupe quarantines all   | ''  | x | abcy | x | x
+          a node quarantines another                | ''  | c | a    | a | ''
+          a node quarantines one without Troupe     | ''  | c | x    | x | x
+          a node quarantines one without replicas   | ''  | c | g    | g | g
           """)
   void a_quarantine_ends_one_member(
-      String name,
-      String singletons,
-      String by,
-      String of,
-      String ended,
-      String endedWithoutPort,
-      String endedAtLevel4) {
+      String name, String singletons, String by, String of, String ended, String endedWithoutPort) {
     Map.of(
-            new DowningWorld.Setup("abcgxy", singletons, 5, true), ended,
-            new DowningWorld.Setup("abcgxy", singletons, 5, false), endedWithoutPort,
-            new DowningWorld.Setup("abcgxy", singletons, 4, true), endedAtLevel4)
+            new DowningWorld.Setup("abcgxy", singletons, true), ended,
+            new DowningWorld.Setup("abcgxy", singletons, false), endedWithoutPort)
         .forEach((setup, expected) ->
             assertEnded(new DowningWorld(THREE, setup).quarantine(by, of).run(LONG), expected));
   }
@@ -161,7 +147,7 @@ class DowningSimulationTest {
     DowningWorld world =
         new DowningWorld(
             Letters.placement("abcde", List.of("abc", "cde"), Map.of()),
-            new DowningWorld.Setup("abcde", "", 5, true));
+            new DowningWorld.Setup("abcde", "", true));
 
     assertEnded(world.quarantine("c", "ab").run(LONG), "c");
   }
@@ -186,11 +172,10 @@ class DowningSimulationTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void below_level_5_a_node_that_was_removed_in_a_pause_ends(boolean hasDirectPort) {
-    DowningWorld world =
-        new DowningWorld(THREE, new DowningWorld.Setup("abc", "", 4, hasDirectPort));
+  void a_node_that_was_removed_in_a_pause_ends(boolean hasDirectPort) {
+    DowningWorld world = three(hasDirectPort).pause("c").run(LONG);
 
-    assertEnded(world.pause("c").run(LONG).resume("c").run(Downing.REPORT_ROUNDS + 1), "c");
+    assertEnded(world.resume("c").run(Downing.REPORT_ROUNDS + DOWN_AFTER + 1), "c");
   }
 
   @ParameterizedTest
@@ -264,7 +249,7 @@ class DowningSimulationTest {
 
   @Test
   void a_node_that_blocks_the_majority_ends_although_a_node_without_replicas_hears_both_sides() {
-    DowningWorld world = new DowningWorld(THREE, new DowningWorld.Setup("abcg", "", 3, false));
+    DowningWorld world = new DowningWorld(THREE, new DowningWorld.Setup("abcg", "", false));
 
     assertEnded(world.kill("b").quarantine("c", "a").run(LONG), "ab");
   }

@@ -52,9 +52,15 @@ class RigTest {
   @Test
   void a_node_that_is_held_at_a_level_is_ready_there_and_its_files_go_with_it() {
     Rig cluster =
-        Rig.of(1).settings(NodeSettings.NO_NETWORK + "troupe.compatibility.max-level = 2").start();
+        Rig.of(1)
+            .settings(
+                NodeSettings.NO_NETWORK
+                    + "troupe.compatibility.max-level = "
+                    + Compatibility.OLDEST)
+            .start();
     try (cluster) {
-      assertThat(ReplicaHost.get(cluster.system()).compatibility().level()).isEqualTo(2);
+      assertThat(ReplicaHost.get(cluster.system()).compatibility().level())
+          .isEqualTo(Compatibility.OLDEST);
       assertThat(cluster.directory("node-1")).isNotEmptyDirectory();
     }
     assertThat(cluster.directory("node-1").getParent()).doesNotExist();

@@ -5,8 +5,6 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.troupe.actors.spi.Feature;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.multijvm.ProxiedNetwork;
@@ -48,12 +46,6 @@ class DownedNodeTest {
       List<String> staying = cluster.nodes().subList(0, size - downed);
       List<String> ending = cluster.nodes().subList(size - downed, size);
       cluster.awaitPekkoMembers();
-      until(
-          "reports can take Troupe's own port",
-          () ->
-              cluster.systems().stream()
-                  .allMatch(system ->
-                      ReplicaHost.get(system).compatibility().supports(Feature.WITHOUT_ARTERY)));
       assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(1);
 
       for (String node : ending) {

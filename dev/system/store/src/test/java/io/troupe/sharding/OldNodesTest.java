@@ -46,18 +46,17 @@ class OldNodesTest {
     cluster.close();
   }
 
-  /** Below level 5 only the shards know of the restore, as after one by 7ac2d377. */
   @ParameterizedTest
-  @ValueSource(ints = {5, 4})
-  void the_restored_store_turns_away_old_nodes_that_boot_later(int level) {
-    List<String> founders = found(3, "troupe.compatibility.max-level = " + level);
+  @ValueSource(booleans = {false, true})
+  void the_restored_store_turns_away_old_nodes_that_boot_later(boolean isRestarted) {
+    List<String> founders = found(3);
     growTo(5);
     done(admin("node-1").backup(target, true, progress -> {}));
     cluster.running().forEach(cluster::kill);
     founders.forEach(node -> start(node, disk(node, "new") + AWAIT));
     done(admin("node-1").restore(target, progress -> {}));
     assertThat(deposit("node-1")).isEqualTo(101);
-    if (level < 5) {
+    if (isRestarted) {
       founders.forEach(cluster::kill);
       founders.forEach(node -> start(node, disk(node, "new")));
     }
@@ -69,7 +68,7 @@ class OldNodesTest {
     awaitProblem("node-2", "node-5 at", "is turned away");
     awaitProblem("node-4", "cannot join", "empty troupe.data-dir");
     assertThat(deposit("node-3")).isEqualTo(102);
-    if (level == 5) {
+    if (!isRestarted) {
       // The store serves before its nodes have joined the Pekko Cluster.
       until("the founders have joined", () -> members("node-1"), count -> count >= 3);
       assertThat(List.of(members("node-1"), members("node-4"))).containsExactly(3, 0);
@@ -82,7 +81,7 @@ class OldNodesTest {
 
   @Test
   void a_store_is_restored_twice_beside_seed_nodes_that_serve_the_old_one() {
-    found(1, "");
+    found(1);
     growTo(3);
     done(admin("node-1").backup(target, true, progress -> {}));
     String seeds =
@@ -105,7 +104,7 @@ class OldNodesTest {
 
   @Test
   void an_imported_store_is_a_restored_one_and_still_ends_a_second_store() {
-    found(1, "");
+    found(1);
     growTo(3);
     Path export = directory.resolve("export.jsonl");
     done(admin("node-1").export(export, progress -> {}));
@@ -135,7 +134,7 @@ class OldNodesTest {
 
   @Test
   void a_second_store_ends_although_its_application_copies_from_other_plugins_at_each_start() {
-    found(1, "");
+    found(1);
     growTo(3);
     cluster.running().forEach(cluster::kill);
     String plugin = "troupe.persistence.leveldb.journal";
@@ -152,9 +151,8 @@ class OldNodesTest {
     assertThat(deposit("node-2")).isEqualTo(101);
   }
 
-  private List<String> found(int founders, String settings) {
-    cluster =
-        Rig.of(founders, directory).settings(settings + "\ntroupe.sharding.shards = 2").build();
+  private List<String> found(int founders) {
+    cluster = Rig.of(founders, directory).settings("troupe.sharding.shards = 2").build();
     List<String> nodes = List.copyOf(cluster.nodes());
     nodes.forEach(node -> start(node, ""));
     Accounts.deposit(cluster.system("node-1"), "anna", 100);

@@ -195,7 +195,6 @@ class ReturningMajorityTest {
     for (ActorSystem<?> system : cluster.systems()) {
       StoreNode store = StoreNode.get(system);
       untilAsserted(() -> {
-        assertThat(ReplicaHost.get(system).compatibility().level()).isGreaterThanOrEqualTo(3);
         assertThat(store.ring().placement().orElseThrow().ringVoters()).hasSize(size);
         assertThat(store.ring().placement().orElseThrow().moves()).isEmpty();
         assertThat(store.health().nodes())

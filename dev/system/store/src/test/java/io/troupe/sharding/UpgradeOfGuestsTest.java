@@ -1,5 +1,6 @@
 package io.troupe.sharding;
 
+import static io.troupe.actors.spi.Compatibility.OLDEST;
 import static io.troupe.rig.NodeSettings.GUEST;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that hold no shards are upgraded last. One that is held at level 1 stands for 58752d80. */
+/** Nodes that hold no shards are upgraded last. One that is held at the oldest level is older. */
 @Tag("ci")
 class UpgradeOfGuestsTest {
   @Test
@@ -26,7 +27,7 @@ class UpgradeOfGuestsTest {
     try (Rig cluster = Rig.of(1, directory).settings("troupe.sharding.shards = 2").startUnready()) {
       ActorSystem<?> holder = cluster.system("node-1");
       LocalNode.join(holder);
-      cluster.startUnready("older", GUEST + "troupe.compatibility.max-level = 1");
+      cluster.startUnready("older", GUEST + "troupe.compatibility.max-level = " + OLDEST);
       StoreNode olderStore = StoreNode.get(cluster.system("older"));
       NodeId olderId = olderStore.run().self();
       until("they have met", () -> Troupe.get(holder).addressOf(olderId).isPresent());
@@ -41,12 +42,12 @@ class UpgradeOfGuestsTest {
                       .formatted(cluster.address("node-1")));
       get(get(StoreNode.get(upgraded).shards().open()).of("a").newest("a", 0));
 
-      assertThat(levelOf(upgraded)).isOne();
-      assertThat(levelOf(holder)).isOne();
+      assertThat(levelOf(upgraded)).isEqualTo(OLDEST);
+      assertThat(levelOf(holder)).isEqualTo(OLDEST);
       get(get(olderStore.shards().open()).of("a").newest("a", 0));
 
       cluster.stop("older");
-      until("the level rises", () -> levelOf(holder) > 1 && levelOf(upgraded) > 1);
+      until("the level rises", () -> levelOf(holder) > OLDEST && levelOf(upgraded) > OLDEST);
     }
   }
 

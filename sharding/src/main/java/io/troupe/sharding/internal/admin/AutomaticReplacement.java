@@ -1,8 +1,6 @@
 package io.troupe.sharding.internal.admin;
 
 import com.typesafe.config.Config;
-import io.troupe.actors.spi.Feature;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -53,7 +51,6 @@ final class AutomaticReplacement {
   private static final Duration DELAY_IF_OFF = Duration.ofMinutes(1);
 
   private final StoreNode store;
-  private final ReplicaHost host;
   private final Steps steps;
   private final MemberJobs jobs;
   private final boolean isOn;
@@ -68,7 +65,6 @@ final class AutomaticReplacement {
 
   private AutomaticReplacement(ActorSystem<?> system, StoreNode store, Optional<Duration> delay) {
     this.store = store;
-    this.host = ReplicaHost.get(system);
     this.steps = Steps.of(system);
     this.jobs =
         new MemberJobs(system, store, new JobRunner(system, store.run(), store.shards().placed()));
@@ -84,12 +80,8 @@ final class AutomaticReplacement {
     AutomaticReplacement started = new AutomaticReplacement(system, store, delay);
     store.health().problems().add("lost disks", () -> started.problems);
     store.health().watchSurveys(started::onSurvey);
-    store.health().watchReplacement(() -> started.isOn && started.isSupported());
+    store.health().setFillsLostDisks(started.isOn);
     return started;
-  }
-
-  private boolean isSupported() {
-    return host.compatibility().supports(Feature.AUTOMATIC_REPLACEMENT);
   }
 
   static Optional<Duration> delayIn(Config system) {
@@ -102,7 +94,7 @@ final class AutomaticReplacement {
   private void onSurvey(Survey now) {
     LostDisks disks = new LostDisks(now);
     noteLosses(disks);
-    boolean decides = store.ring().client().replica().leads() && isSupported();
+    boolean decides = store.ring().client().replica().leads();
     boolean isDue = !disks.nodes().isEmpty() && steps.nowNanos() - sinceNanos >= delay.toNanos();
     if (!decides || !isDue) {
       problems = List.of();
@@ -145,7 +137,7 @@ final class AutomaticReplacement {
   private CompletionStage<Done> decide(LostDisks disks, long storedBytes) {
     long replicaBytes =
         storedBytes / Math.max(1, disks.now().placement().heldBy(store.run().self()));
-    NodeId node = disks.nodes().get(0);
+    NodeId node = disks.nodes().getFirst();
     Replacement last = last();
     long nowMillis = store.run().currentMillis();
     boolean isRecent =

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class DiskReplacement {
   /**
    * The leader of a group refuses with these words if the node is that leader, and so has its log,
-   * or is no voter, and so gets the state anyway. All releases send them, and no code.
+   * or is no voter, and so gets the state anyway. The refusal has no code.
    */
   private static final String NOTHING_TO_RENEW = "only another voter can be renewed";
 

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.admin;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
@@ -82,8 +81,6 @@ final class ReplicaCountChange {
     int from = RingRecords.replicas(before);
     if (from == replicas) {
       return CompletableFuture.completedStage(before);
-    } else if (!host.compatibility().supports(Feature.REPLICA_COUNT_CHANGES)) {
-      throw new IllegalStateException(Feature.REPLICA_COUNT_CHANGES.refusal("this needs"));
     }
     return obstacles(RingRecords.placement(before, true))
         .thenCompose(obstacles -> {

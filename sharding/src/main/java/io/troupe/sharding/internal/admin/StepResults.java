@@ -26,10 +26,11 @@ final class StepResults {
   static <A, B> CompletionStage<AdminResult<B>> andThen(
       CompletionStage<AdminResult<A>> first, Function<A, CompletionStage<AdminResult<B>>> next) {
     return first.thenCompose(result ->
-        result.match(
-            done -> next.apply(done.value()),
-            refused -> refused(refused.message()),
-            unknown -> refused(unknown.message())));
+        switch (result) {
+          case AdminResult.Done<A>(A value) -> next.apply(value);
+          case AdminResult.Refused<A>(String message) -> refused(message);
+          case AdminResult.Unknown<A>(String message) -> refused(message);
+        });
   }
 
   /** A refusal says that nothing was changed, which is wrong if an earlier step may have. */
@@ -59,14 +60,17 @@ final class StepResults {
     List<String> reasons = new ArrayList<>();
     boolean isUnknown = false;
     for (Map.Entry<GroupId, CompletableFuture<AdminResult<Boolean>>> each : completed.entrySet()) {
-      AdminResult<Boolean> result = each.getValue().join();
-      if (result instanceof AdminResult.Refused<Boolean> refused) {
-        reasons.add(refused.message());
-      } else if (result instanceof AdminResult.Unknown<Boolean> unknown) {
-        reasons.add(unknown.message());
-        isUnknown = true;
-      } else if (result.equals(new AdminResult.Done<>(true))) {
-        done.add(each.getKey());
+      switch (each.getValue().join()) {
+        case AdminResult.Refused<Boolean>(String message) -> reasons.add(message);
+        case AdminResult.Unknown<Boolean>(String message) -> {
+          reasons.add(message);
+          isUnknown = true;
+        }
+        case AdminResult.Done<Boolean>(Boolean wasConcerned) -> {
+          if (wasConcerned) {
+            done.add(each.getKey());
+          }
+        }
       }
     }
     if (reasons.isEmpty()) {

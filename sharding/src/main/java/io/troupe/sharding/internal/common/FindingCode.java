@@ -104,7 +104,7 @@ public enum FindingCode {
   MANAGEMENT_UNPROTECTED(WARNING),
   SETTINGS_DIFFER(WARNING),
 
-  /** A line from an earlier release, or a check that has thrown. */
+  /** A check that has thrown, or a trouble that has no code of its own. */
   OTHER(WARNING);
 
   private final String code = name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -45,7 +45,7 @@ public final class ClusterChecks {
               FindingCode.NODE_NOT_REPORTING.of(
                   silent,
                   "these nodes do not answer the doctor, so nothing of them is checked",
-                  "see that they run, with troupe-management of this release"));
+                  "see that they run, with troupe-management"));
     }
     if (!hasBackup) {
       results

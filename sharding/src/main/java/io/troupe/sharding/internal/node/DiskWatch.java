@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.LogRoom;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DirectoryAnchor;
@@ -153,15 +152,10 @@ final class DiskWatch {
         : (double) disk.freeBytes() / disk.reserveBytes();
   }
 
-  /** Nodes that cannot say how much room they have are taken to be like this one. */
   private void tell(boolean isShort) {
     shortNodes.set(self, isShort);
     for (NodeId peer : host.reachablePeers().keySet()) {
-      if (host.compatibility().supports(Feature.DISK_NOTES)) {
-        notes.send(peer, TOPIC, isShort ? SHORT : ENOUGH);
-      } else {
-        shortNodes.set(peer, isShort);
-      }
+      notes.send(peer, TOPIC, isShort ? SHORT : ENOUGH);
     }
   }
 }

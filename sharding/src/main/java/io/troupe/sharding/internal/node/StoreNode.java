@@ -352,7 +352,7 @@ public final class StoreNode implements Extension {
   }
 
   private ActorRef<PlacementActor.Event> startShards(Placement first) {
-    BegunShards begun = new BegunShards(ring.client(), host.compatibility());
+    BegunShards begun = new BegunShards(ring.client());
     ShardGroups groups =
         ShardGroups.open(
             first, ring.begunShards(), begun, host, database, shards.largeItems(), shared);

@@ -83,12 +83,11 @@ public record FailedRecovery(String persistenceId, Position position, String cau
   }
 
   static Optional<Throwable> failureIn(Object message) {
-    if (message instanceof JournalProtocol.ReplayMessagesFailure failed) {
-      return Optional.of(failed.cause());
-    }
-    return message instanceof SnapshotProtocol.LoadSnapshotFailed failed
-        ? Optional.of(failed.cause())
-        : Optional.empty();
+    return switch (message) {
+      case JournalProtocol.ReplayMessagesFailure failed -> Optional.of(failed.cause());
+      case SnapshotProtocol.LoadSnapshotFailed failed -> Optional.of(failed.cause());
+      default -> Optional.empty();
+    };
   }
 
   /** Returns an exception and its root cause as a short text. */

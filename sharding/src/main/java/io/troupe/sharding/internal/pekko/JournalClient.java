@@ -86,14 +86,14 @@ public final class JournalClient {
   }
 
   private static List<Class<?>> classesOf(Object adapter) {
-    if (adapter instanceof NoopWriteEventAdapter reading) {
-      return classesOf(reading.productElement(0));
-    } else if (adapter instanceof EventAdapters.CombinedReadEventAdapter combined) {
-      return CollectionConverters.asJava(combined.adapters()).stream()
-          .flatMap(part -> classesOf(part).stream())
-          .toList();
-    }
-    return List.of(adapter.getClass());
+    return switch (adapter) {
+      case NoopWriteEventAdapter reading -> classesOf(reading.productElement(0));
+      case EventAdapters.CombinedReadEventAdapter combined ->
+          CollectionConverters.asJava(combined.adapters()).stream()
+              .flatMap(part -> classesOf(part).stream())
+              .toList();
+      default -> List.of(adapter.getClass());
+    };
   }
 
   /** Returns what the journal's adapters make of a stored event. */
@@ -115,13 +115,13 @@ public final class JournalClient {
         answer -> {
           if (--left[0] > 0) {
             return Optional.empty();
-          } else if (answer instanceof JournalProtocol.WriteMessageFailure failed) {
-            throw failure(failed.cause());
           }
-          return Optional.of(
-              answer instanceof JournalProtocol.WriteMessageRejected rejected
-                  ? Optional.of(rejected.cause())
-                  : Optional.<Throwable>empty());
+          return switch (answer) {
+            case JournalProtocol.WriteMessageFailure failed -> throw failure(failed.cause());
+            case JournalProtocol.WriteMessageRejected rejected ->
+                Optional.of(Optional.of(rejected.cause()));
+            default -> Optional.of(Optional.<Throwable>empty());
+          };
         });
   }
 
@@ -135,16 +135,16 @@ public final class JournalClient {
     return ask(
         sender,
         self -> new JournalProtocol.ReplayMessages(from, to, Long.MAX_VALUE, id, self),
-        answer -> {
-          if (answer instanceof JournalProtocol.RecoverySuccess end) {
-            return Optional.of(end.highestSequenceNr());
-          } else if (answer instanceof JournalProtocol.ReplayMessagesFailure failed) {
-            throw failure(failed.cause());
-          } else if (answer instanceof JournalProtocol.ReplayedMessage replayed) {
-            each.accept(replayed.persistent());
-          }
-          return Optional.empty();
-        });
+        answer ->
+            switch (answer) {
+              case JournalProtocol.RecoverySuccess end -> Optional.of(end.highestSequenceNr());
+              case JournalProtocol.ReplayMessagesFailure failed -> throw failure(failed.cause());
+              case JournalProtocol.ReplayedMessage replayed -> {
+                each.accept(replayed.persistent());
+                yield Optional.empty();
+              }
+              default -> Optional.empty();
+            });
   }
 
   /**

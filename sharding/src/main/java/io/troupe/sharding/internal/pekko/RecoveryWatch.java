@@ -55,11 +55,13 @@ final class RecoveryWatch {
       follow(classic, message);
     }
     if (message instanceof RecoveryPermitter.RecoveryPermitGranted$) {
-      if (cell.actor() instanceof Eventsourced actor) {
-        classic = actor;
-        persistenceId = persistenceIdOf(actor);
-      } else if (cell.actor() instanceof ActorAdapter<?> typed) {
-        TypedRecovery.watch(typed, listener);
+      switch (cell.actor()) {
+        case Eventsourced actor -> {
+          classic = actor;
+          persistenceId = persistenceIdOf(actor);
+        }
+        case ActorAdapter<?> typed -> TypedRecovery.watch(typed, listener);
+        case null, default -> {}
       }
     }
   }

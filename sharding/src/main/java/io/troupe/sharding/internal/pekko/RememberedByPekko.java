@@ -29,10 +29,12 @@ public final class RememberedByPekko {
 
   /** Adds the entities that a snapshot holds, or that an event starts. */
   public static void addStarted(Object stored, Set<String> entityIds) {
-    if (stored instanceof EventSourcedRememberEntitiesShardStore.State state) {
-      entityIds.addAll(CollectionConverters.asJava(state.entities()));
-    } else if (stored instanceof EventSourcedRememberEntitiesShardStore.EntitiesStarted started) {
-      entityIds.addAll(CollectionConverters.asJava(started.entities()));
+    switch (stored) {
+      case EventSourcedRememberEntitiesShardStore.State state ->
+          entityIds.addAll(CollectionConverters.asJava(state.entities()));
+      case EventSourcedRememberEntitiesShardStore.EntitiesStarted started ->
+          entityIds.addAll(CollectionConverters.asJava(started.entities()));
+      default -> {}
     }
   }
 }

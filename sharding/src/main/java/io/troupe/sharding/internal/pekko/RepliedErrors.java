@@ -15,10 +15,10 @@ public final class RepliedErrors {
 
   /** Adds a note to such an exception in a reply, and returns the reply. */
   static <R> R marked(R reply) {
-    if (reply instanceof StatusReply<?> status && status.isError()) {
-      mark(status.getError());
-    } else if (reply instanceof Throwable error) {
-      mark(error);
+    switch (reply) {
+      case StatusReply<?> status when status.isError() -> mark(status.getError());
+      case Throwable error -> mark(error);
+      case null, default -> {}
     }
     return reply;
   }

@@ -55,12 +55,11 @@ public final class SequenceNumbers {
     while (inner instanceof InterceptorImpl<?, ?> interceptor) {
       inner = interceptor.nestedBehavior();
     }
-    if (inner instanceof WithSeqNrAccessible events) {
-      return at(events.currentSequenceNumber() + stored, function);
-    }
-    return inner instanceof WithRevisionAccessible state
-        ? at(state.currentRevision() + stored, function)
-        : function;
+    return switch (inner) {
+      case WithSeqNrAccessible events -> at(events.currentSequenceNumber() + stored, function);
+      case WithRevisionAccessible state -> at(state.currentRevision() + stored, function);
+      case null, default -> function;
+    };
   }
 
   private Function<@Nullable Object, @Nullable Object> at(

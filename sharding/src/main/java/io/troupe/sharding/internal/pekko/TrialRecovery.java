@@ -259,12 +259,14 @@ public final class TrialRecovery {
   }
 
   private void onSignal(@Nullable Object state, Signal signal, ActorContext<Object> context) {
-    if (signal instanceof RecoveryCompleted) {
-      long number = EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala());
-      result.complete(
-          new Recovered(state, "sequence number", number, Optional.ofNullable(storage)));
-    } else if (signal instanceof RecoveryFailed failed) {
-      result.completeExceptionally(failed.failure());
+    switch (signal) {
+      case RecoveryCompleted _ -> {
+        long number = EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala());
+        result.complete(
+            new Recovered(state, "sequence number", number, Optional.ofNullable(storage)));
+      }
+      case RecoveryFailed failed -> result.completeExceptionally(failed.failure());
+      default -> {}
     }
   }
 

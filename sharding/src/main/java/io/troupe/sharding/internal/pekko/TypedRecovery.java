@@ -132,12 +132,12 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
   }
 
   private static Optional<Position> positionOf(Object message) {
-    if (message instanceof InternalProtocol.GetSuccess<?> read) {
-      return Optional.of(new Position(Step.STATE, read.result().revision()));
-    }
-    return message instanceof InternalProtocol.GetFailure failed
-        ? FailedRecovery.unreadableIn(failed.cause())
-        : FailedRecovery.positionOf(message);
+    return switch (message) {
+      case InternalProtocol.GetSuccess<?> read ->
+          Optional.of(new Position(Step.STATE, read.result().revision()));
+      case InternalProtocol.GetFailure failed -> FailedRecovery.unreadableIn(failed.cause());
+      default -> FailedRecovery.positionOf(message);
+    };
   }
 
   private static Throwable unwrapped(Throwable thrown) {

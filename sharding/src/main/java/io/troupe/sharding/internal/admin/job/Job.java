@@ -153,11 +153,10 @@ public final class Job {
   /** Returns the reason of a failure, for the operator. */
   public static String reasonOf(Throwable failure) {
     Throwable cause = Stages.causeOf(failure);
-    if (cause instanceof AccessDeniedException denied) {
-      return "this node has no permission for " + denied.getFile();
-    } else if (cause instanceof NoSuchFileException missing) {
-      return missing.getFile() + " does not exist on this node";
-    }
-    return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    return switch (cause) {
+      case AccessDeniedException denied -> "this node has no permission for " + denied.getFile();
+      case NoSuchFileException missing -> missing.getFile() + " does not exist on this node";
+      default -> Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    };
   }
 }

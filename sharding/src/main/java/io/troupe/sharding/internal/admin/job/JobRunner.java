@@ -179,15 +179,18 @@ public final class JobRunner {
   public CompletionStage<?> beginStore(Job job, boolean isForRestore) {
     return bootstrap
         .begin(isForRestore)
-        .thenCompose(result -> {
-          if (result instanceof AdminResult.Refused<?> refused) {
-            throw new Refusal(refused.message());
-          }
-          job.beginChanges();
-          return result instanceof AdminResult.Unknown<?> unknown
-              ? CompletableFuture.failedStage(new IllegalStateException(unknown.message()))
-              : steps.atMost(MAX_PLACEMENT_WAIT, placed);
-        })
+        .thenCompose(result ->
+            switch (result) {
+              case AdminResult.Refused<?>(String message) -> throw new Refusal(message);
+              case AdminResult.Unknown<?>(String message) -> {
+                job.beginChanges();
+                throw new IllegalStateException(message);
+              }
+              case AdminResult.Done<?> _ -> {
+                job.beginChanges();
+                yield steps.atMost(MAX_PLACEMENT_WAIT, placed);
+              }
+            })
         .thenRun(() -> {
           if (!placed.isDone()) {
             throw new IllegalStateException("node " + self + " has not started its shards");

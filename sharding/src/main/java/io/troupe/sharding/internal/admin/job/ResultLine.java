@@ -22,17 +22,19 @@ record ResultLine(Order order, String result) {
   static List<ResultLine> of(Order order, AdminResult<?> result, boolean isPartial) {
     if (!(result instanceof AdminResult.Done<?> done)) {
       return List.of(new ResultLine(order, JobList.stateOf(result)));
-    } else if (done.value() instanceof Mend.Plan plan) {
-      return ofEntities(order, plan.versions().keySet(), plan.unchanged(), plan.refused());
-    } else if (done.value() instanceof Mend.Result mend) {
-      return ofEntities(order, mend.mended(), mend.unchanged(), mend.refused());
-    } else if (done.value() instanceof Copied copied && !copied.refused().isEmpty()) {
-      Order counted = order.with(REFUSED, copied.refused().size());
-      return List.of(new ResultLine(counted, hasCopiedAny(copied) ? PARTLY_DONE : REFUSED));
-    } else if (done.value() instanceof Mend.Findings found) {
-      return List.of(new ResultLine(naming(order, found.failing().keySet()), DONE));
     }
-    return List.of(new ResultLine(order, isPartial ? PARTLY_DONE : DONE));
+    return switch (done.value()) {
+      case Mend.Plan plan ->
+          ofEntities(order, plan.versions().keySet(), plan.unchanged(), plan.refused());
+      case Mend.Result mend -> ofEntities(order, mend.mended(), mend.unchanged(), mend.refused());
+      case Copied copied when !copied.refused().isEmpty() -> {
+        Order counted = order.with(REFUSED, copied.refused().size());
+        yield List.of(new ResultLine(counted, hasCopiedAny(copied) ? PARTLY_DONE : REFUSED));
+      }
+      case Mend.Findings found ->
+          List.of(new ResultLine(naming(order, found.failing().keySet()), DONE));
+      case null, default -> List.of(new ResultLine(order, isPartial ? PARTLY_DONE : DONE));
+    };
   }
 
   private static boolean hasCopiedAny(Copied it) {

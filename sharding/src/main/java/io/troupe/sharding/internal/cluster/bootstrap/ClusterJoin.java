@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Mark;
 import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Membership;
@@ -114,7 +113,7 @@ final class ClusterJoin {
         .distinct()
         .sorted()
         .forEach(address -> actions.pekko().askForMembership(address, round));
-    introduce(facts, known);
+    introduce(known);
     unmarked.retainAll(forming.members());
     List<String> members = forming.members().stream().filter(it -> mayJoin(facts, it)).toList();
     boolean leads = leads(facts, known);
@@ -187,8 +186,6 @@ final class ClusterJoin {
       return false;
     } else if (seeds.isEmpty()) {
       return leadsRing;
-    } else if (!facts.supports(Feature.FORMING_BY_LEADER)) {
-      return settings.isFirstSeed() && facts.gateway().level() > 0;
     }
     return leadsRing
         && (seeds.contains(settings.address()) || heard(known).stream().anyMatch(seeds::contains));
@@ -206,8 +203,8 @@ final class ClusterJoin {
   }
 
   /** Nodes that are no seed nodes do not know each other, and may need to for an election. */
-  private void introduce(Facts facts, Forming.Nodes known) {
-    if (settings.seeds().contains(settings.address()) && facts.supports(Feature.INTRODUCTIONS)) {
+  private void introduce(Forming.Nodes known) {
+    if (settings.seeds().contains(settings.address())) {
       List<String> heard = heard(known);
       heard.stream()
           .filter(address -> !settings.seeds().contains(address))

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.RingSettings;
@@ -22,7 +21,7 @@ record Facts(Instant now, RingState store, Optional<Node> node, Gateway gateway,
           Instant.EPOCH,
           RingState.getDefaultInstance(),
           Optional.empty(),
-          new Gateway(false, Map.of(), List.of(), 0),
+          new Gateway(false, Map.of(), List.of()),
           new Pekko(false, List.of(), Optional.empty(), false));
 
   /**
@@ -52,9 +51,8 @@ record Facts(Instant now, RingState store, Optional<Node> node, Gateway gateway,
    * @param exists whether Troupe has started, though its gateway may not run yet
    * @param peers the addresses of the nodes that the gateway hears
    * @param ofFounders the addresses at which founding nodes were last met
-   * @param level of compatibility; 0 until the gateway runs
    */
-  record Gateway(boolean exists, Map<NodeId, String> peers, List<String> ofFounders, int level) {}
+  record Gateway(boolean exists, Map<NodeId, String> peers, List<String> ofFounders) {}
 
   /**
    * Pekko's view of the other nodes.
@@ -81,9 +79,5 @@ record Facts(Instant now, RingState store, Optional<Node> node, Gateway gateway,
 
   Map<NodeId, String> peers() {
     return gateway.peers();
-  }
-
-  boolean supports(Feature feature) {
-    return feature.isIn(gateway.level());
   }
 }

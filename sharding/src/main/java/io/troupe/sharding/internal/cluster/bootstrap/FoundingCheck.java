@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Mark;
 import io.troupe.sharding.internal.cluster.ring.FoundingDifference;
@@ -254,8 +253,6 @@ final class FoundingCheck {
             .findFirst();
     if (refusal.isPresent()) {
       return Optional.of(new Objection(refusal.get(), true));
-    } else if (!facts.supports(Feature.FOUNDING_BY_COMMAND)) {
-      return Optional.of(new Objection(Feature.FOUNDING_BY_COMMAND.refusal("this needs"), false));
     }
     return unless(
             facts.started().settings().nodes().stream()

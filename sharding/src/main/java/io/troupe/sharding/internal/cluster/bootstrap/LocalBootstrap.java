@@ -228,10 +228,7 @@ public final class LocalBootstrap implements Extension {
         status.map(RingEvent.Status::state).filter(it -> it.getVersion() > 0).orElse(stored),
         node,
         new Facts.Gateway(
-            actions.hasHost(),
-            host.map(ReplicaHost::reachablePeers).orElse(Map.of()),
-            ofFounders,
-            host.map(it -> it.compatibility().level()).orElse(0)),
+            actions.hasHost(), host.map(ReplicaHost::reachablePeers).orElse(Map.of()), ofFounders),
         new Facts.Pekko(
             pekko.isOutside(),
             pekko.members(),

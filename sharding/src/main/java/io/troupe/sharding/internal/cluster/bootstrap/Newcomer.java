@@ -27,9 +27,6 @@ final class Newcomer {
   private static final Duration LOG_AFTER = Duration.ofSeconds(30);
   private static final int MAX_KEPT = 1_000;
 
-  /** Stands for the store of a release that tells none. */
-  private static final long UNTOLD = -1;
-
   /**
    * The facts of this node's configuration.
    *
@@ -73,10 +70,7 @@ final class Newcomer {
 
   /** Returns whether a hello gets no answer. */
   boolean defers(Visitor visitor, boolean isNamed, long nowNanos) {
-    long store =
-        Standing.parse(visitor.says())
-            .map(Standing::foundedMillis)
-            .orElse(visitor.isOfEarlierRelease() ? UNTOLD : 0);
+    long store = Standing.parse(visitor.says()).map(Standing::foundedMillis).orElse(0L);
     Greeted before = waiting.remove(visitor.address());
     if (isNamed || settings.listed().contains(visitor.address()) || settings.mustBeFound()) {
       if (namedStores.size() < MAX_KEPT) {

@@ -10,10 +10,7 @@ import org.apache.pekko.actor.setup.Setup;
  * them by a {@link Replacement}. Nodes are named by their addresses. Thread-safe.
  */
 public interface PekkoAccess {
-  /**
-   * The place of a node. The names are sent to other nodes. A node of an earlier release is never a
-   * candidate.
-   */
+  /** The place of a node. The names are sent to other nodes. */
   enum Membership {
     OUTSIDE,
     CANDIDATE,

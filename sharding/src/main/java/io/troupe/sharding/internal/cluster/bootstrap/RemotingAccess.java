@@ -178,7 +178,7 @@ final class RemotingAccess implements PekkoAccess {
           .build();
     }
 
-    /** A node that is no member is asked whether it is a candidate, if its release can tell. */
+    /** A node that is no member is asked whether it is a candidate, if it runs Troupe. */
     private void onIdentity(ActorIdentity identity) {
       String[] words = String.valueOf(identity.correlationId()).split(" ", -1);
       long number = Long.parseLong(words[0]);

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.ring.KnownStore;
 import io.troupe.sharding.internal.cluster.ring.RingRecords;
@@ -65,7 +64,7 @@ final class StoreIdentity {
     toAsk(facts.self(), own, heard, strangers.isRestored()).forEach(actions::askForStore);
     if (!facts.started().isCurrent() || own.getIsRestored()) {
       return;
-    } else if (strangers.wasRestored() && facts.supports(Feature.RESTORED_MARK)) {
+    } else if (strangers.wasRestored()) {
       // With the record in the ring file, a node knows of the restore before it meets a peer.
       actions.write(RingCommand.newBuilder().setRestored(true).build());
     } else if (hasNetwork) {
@@ -73,7 +72,7 @@ final class StoreIdentity {
     }
   }
 
-  /** Shards know of a restore also if an earlier release has made it. One answer is enough. */
+  /** Shards know of a restore also if the ring group has no record of it. One answer is enough. */
   private void askForOrigin(RingState own) {
     if (!hasNoBackup && !strangers.wasRestored()) {
       actions.askShard(nextShard);

@@ -163,15 +163,13 @@ public final class Strangers implements PeerFilter {
         Optional.ofNullable(byAddress.get(visitor.address()))
             .filter(it -> it.incarnation() == visitor.incarnation());
     Optional<Standing> said = Standing.parse(visitor.says());
-    // A hello may be older than the node's store, and an earlier release tells none.
+    // A hello may be older than the node's store, and a node without a filter tells none.
     Optional<Standing> theirs =
         said.filter(Standing::hasStore).or(() -> known.flatMap(Stranger::standing)).or(() -> said);
     boolean isStranger =
         visitor.refuses()
             || visitor.isClone()
-            || theirs
-                .map(it -> isOfOtherStore(visitor.node(), it))
-                .orElseGet(() -> known.isPresent() || mayBeOld(visitor));
+            || theirs.map(it -> isOfOtherStore(visitor.node(), it)).orElse(known.isPresent());
     if (!isStranger) {
       if (members.contains(visitor.node()) && isReachable.test(visitor.node())) {
         reachedMillis.put(visitor.node(), timeOfDay.getAsLong());
@@ -199,15 +197,6 @@ public final class Strangers implements PeerFilter {
       storeOfFounder = theirs.foundedMillis();
     }
     return !foundersOfRestore.isEmpty() && theirs.foundedMillis() != storeOfFounder;
-  }
-
-  /** Judges a node that does not tell its store. */
-  private boolean mayBeOld(Visitor visitor) {
-    boolean isFounding = !hasStore() && !foundersOfRestore.isEmpty() && storeOfFounder == 0;
-    return (isRestored() && visitor.isTooOld())
-        || (isFounding
-            && visitor.isOfEarlierRelease()
-            && !foundersOfRestore.contains(visitor.node()));
   }
 
   /** A store has not come from the lost disk of a member that runs, or has run beside it. */
@@ -272,13 +261,8 @@ public final class Strangers implements PeerFilter {
   private Finding describe(String address, Stranger stranger) {
     String node = "node " + stranger.node() + " at " + address;
     Standing theirs = stranger.standing().orElse(null);
-    if (theirs == null) {
-      return FindingCode.FOREIGN_NODE.of(
-          node
-              + " is turned away: it runs an earlier release, and may be left over from the store"
-              + " that this restored one replaces",
-          "stop it, and start it with this release");
-    } else if (hasStore() && theirs.foundedMillis() == state.getFoundedMillis()) {
+    // A node that tells no store is turned away only as a clone.
+    if (theirs == null || (hasStore() && theirs.foundedMillis() == state.getFoundedMillis())) {
       return FindingCode.FOREIGN_NODE.of(
           node
               + " is turned away: its cluster and this one run on copies of the same disks, so one"

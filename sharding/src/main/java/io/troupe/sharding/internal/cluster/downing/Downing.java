@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.downing;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,16 +46,13 @@ public final class Downing {
    *     reports no other, so that it is not taken for a part of a quorum
    * @param areLinksWhole tells whether all nodes that it hears have said that they hear the same
    *     nodes as it does
-   * @param level of compatibility. Without reports, a member without the store cannot tell that it
-   *     is cut off, and so only former addresses are downed. Asked only while the store is known
    */
   public record Self(
       long uid,
       boolean isOnlySeed,
       BooleanSupplier maySingletonRun,
       Supplier<Set<NodeId>> notCounting,
-      BooleanSupplier areLinksWhole,
-      IntSupplier level) {}
+      BooleanSupplier areLinksWhole) {}
 
   /**
    * Another member, which is neither down nor exiting.
@@ -108,9 +103,7 @@ public final class Downing {
     if (report.excluded().contains(self.uid())) {
       onQuarantinedBy(report.uid());
     }
-    if (report.uid() != 0) {
-      nodesOfMembers.put(report.uid(), from);
-    }
+    nodesOfMembers.put(report.uid(), from);
     if (report.lacksQuorum()) {
       return;
     }
@@ -169,8 +162,7 @@ public final class Downing {
 
   private Decision decideWith(StoreView store, List<Member> members, long lowestMember) {
     observe(members, store);
-    boolean mayReport =
-        Feature.DOWNING_REPORTS.isIn(self.level().getAsInt()) && store.isQuorum(store::hears);
+    boolean mayReport = store.isQuorum(store::hears);
     // The nodes that a node without replicas hears may not hear each other. A report says they do.
     // An older report may be from before a pause of this node.
     boolean lacksReport = !lastHeard.containsKey(store.self()) && !hasCurrentReport();
@@ -287,12 +279,6 @@ public final class Downing {
       StoreView store, List<Member> members, long lowestMember, boolean lacksQuorum) {
     Set<NodeId> silent = silentNodes(this::isLongAgoWithQuorum);
     Set<NodeId> quarantinedBy = nodes(quarantines.accusers(uids(members)));
-    int level = self.level().getAsInt();
-    if (!Feature.QUARANTINE_REPORTS.isIn(level)) {
-      return new Report(silent, Set.of(), 0);
-    } else if (!Feature.WITHOUT_ARTERY.isIn(level)) {
-      return new Report(silent, quarantinedBy, lowestMember);
-    }
     Set<String> addresses = members.stream().map(Member::address).collect(Collectors.toSet());
     Set<NodeId> outsiders =
         store.peers().entrySet().stream()

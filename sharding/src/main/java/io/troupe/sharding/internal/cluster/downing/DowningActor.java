@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.downing;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.cluster.bootstrap.Strangers;
@@ -56,8 +55,7 @@ public final class DowningActor extends AbstractActorWithTimers {
                 isOnlySeed(),
                 () -> Singletons.mayRunOn(cluster),
                 store::notCounting,
-                store::areLinksWhole,
-                store::level));
+                store::areLinksWhole));
   }
 
   public static Props props(Duration downAfter) {
@@ -157,9 +155,7 @@ public final class DowningActor extends AbstractActorWithTimers {
    */
   private void send(Report report, StoreView view, List<Downing.Member> members) {
     byte[] bytes = encode(view.self(), report);
-    if (Feature.WITHOUT_ARTERY.isIn(store.level())) {
-      Downing.beyondArtery(view, members).forEach(node -> store.tell(node, bytes));
-    }
+    Downing.beyondArtery(view, members).forEach(node -> store.tell(node, bytes));
     if (report.lacksQuorum()) {
       return;
     }

@@ -108,11 +108,6 @@ public final class LocalStore implements Extension {
     return running().map(ReplicaHost::reachablePeers).orElse(Map.of());
   }
 
-  /** Returns the level of compatibility; 0 until the node runs. */
-  int level() {
-    return running().map(node -> node.compatibility().level()).orElse(0);
-  }
-
   private Optional<ReplicaHost> running() {
     return Optional.ofNullable(host).filter(node -> node.self().isPresent());
   }

@@ -7,9 +7,9 @@ import java.util.Set;
  * The message of a node to the others, in each round of {@link Downing}.
  *
  * @param silent the nodes that it has not heard for {@code down-after}, while it heard a quorum
- * @param quarantinedBy the nodes that have quarantined it; empty below compatibility level 3
- * @param lowestMember the lowest uid in its Pekko Cluster; 0 if it is in none, and below level 3
- * @param uid of its ActorSystem; 0 below level 5, where the further components are empty too
+ * @param quarantinedBy the nodes that have quarantined it
+ * @param lowestMember the lowest uid in its Pekko Cluster; 0 if it is in none
+ * @param uid of its ActorSystem
  * @param outsiders the nodes that it hears, and that are no members of its Pekko Cluster
  * @param excluded the uids of the ActorSystems that it has quarantined, or knows to be downed
  * @param lacksQuorum whether it hears no quorum. Then only {@code excluded} counts
@@ -27,10 +27,5 @@ public record Report(
     quarantinedBy = Set.copyOf(quarantinedBy);
     outsiders = Set.copyOf(outsiders);
     excluded = Set.copyOf(excluded);
-  }
-
-  /** Creates a report below compatibility level 5. */
-  Report(Set<NodeId> silent, Set<NodeId> quarantinedBy, long lowestMember) {
-    this(silent, quarantinedBy, lowestMember, 0, Set.of(), Set.of(), false);
   }
 }

@@ -56,15 +56,12 @@ record Sides(StoreView store, Map<NodeId, Report> reports) {
     }
   }
 
-  /** Below compatibility level 5, only the lowest members tell two clusters apart. */
   private boolean excludes(NodeId by, NodeId node) {
     Report one = reports.get(by);
     Report other = reports.get(node);
     if (one == null || other == null || one.lowestMember() == 0 || other.lowestMember() == 0) {
       return false;
     }
-    return other.quarantinedBy().contains(by)
-        || one.outsiders().contains(node)
-        || (one.uid() == 0 && one.lowestMember() != other.lowestMember());
+    return other.quarantinedBy().contains(by) || one.outsiders().contains(node);
   }
 }

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.downing;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import java.util.Map;
 import java.util.Set;
@@ -33,10 +32,7 @@ record Situation(
   boolean holds(Ending ending) {
     return switch (ending) {
       case SINGLETON -> (isCutOff || mayBeRemoved()) && self.maySingletonRun().getAsBoolean();
-      case REMOVED ->
-          isInQuarantine
-              && store.isQuorum(partners::contains)
-              && (isInNoMajority() || (getsNoReports() && canServe(partners::contains)));
+      case REMOVED -> isInQuarantine && store.isQuorum(partners::contains) && isInNoMajority();
       case APART -> isLeftOut(new Sides(store, reports));
       case BLOCKS_MAJORITY ->
           isAccused
@@ -57,11 +53,6 @@ record Situation(
     return reports.isEmpty()
         && !store.isQuorum(store::hears)
         && partners.stream().noneMatch(store::hears);
-  }
-
-  /** Returns whether a quarantine stops all reports, so that waiting brings no more evidence. */
-  private boolean getsNoReports() {
-    return !Feature.WITHOUT_ARTERY.isIn(self.level().getAsInt());
   }
 
   /**

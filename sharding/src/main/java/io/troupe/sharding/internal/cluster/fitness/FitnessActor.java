@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.fitness;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
@@ -104,24 +103,18 @@ public final class FitnessActor extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> onTick(Tick tick) {
-    if (host.compatibility().supports(Feature.FITNESS_NOTES)) {
-      long now = now();
-      watch.setDowned(isDowned.getAsBoolean());
-      List<NodeId> asked =
-          watch.look(
-              store.get(),
-              reached(),
-              host::supportFor,
-              Duration.ofNanos(now - tick.dueNanos()),
-              now);
-      if (!asked.isEmpty()) {
-        String question = watch.question(now).write();
-        asked.forEach(node -> notes.send(node, FitnessNote.TOPIC, question));
-      }
-      problems = watch.problems();
-      logMissedNodes();
-      view.set(watch.fitness());
+    long now = now();
+    watch.setDowned(isDowned.getAsBoolean());
+    List<NodeId> asked =
+        watch.look(
+            store.get(), reached(), host::supportFor, Duration.ofNanos(now - tick.dueNanos()), now);
+    if (!asked.isEmpty()) {
+      String question = watch.question(now).write();
+      asked.forEach(node -> notes.send(node, FitnessNote.TOPIC, question));
     }
+    problems = watch.problems();
+    logMissedNodes();
+    view.set(watch.fitness());
     tickLater();
     return this;
   }

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.spi.Contact;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
@@ -42,9 +41,7 @@ final class ArteryCheck {
 
   /** Returns whether Artery has carried messages both ways in this run, if a node has reported. */
   boolean isProven(NodeId node) {
-    return !host.compatibility().supports(Feature.WITHOUT_ARTERY)
-        || node.equals(host.self().orElseThrow())
-        || answered.contains(node);
+    return node.equals(host.self().orElseThrow()) || answered.contains(node);
   }
 
   /** Counts for how long nodes have been heard without Artery. Call it each second. */

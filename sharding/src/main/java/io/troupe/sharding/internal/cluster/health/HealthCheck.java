@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param isReachable as it is now, which may be newer than the surveys
  * @param isRefusing whether the machine of a node refuses connections to its port
  * @param hasBegun whether a shard was known to have had a log before {@code now} was taken
- * @param repairs what the store's settings and level let it repair by itself
+ * @param repairs what the store's settings let it repair by itself
  */
 public record HealthCheck(
     NodeId self,

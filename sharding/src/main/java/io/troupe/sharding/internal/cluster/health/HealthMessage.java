@@ -14,7 +14,7 @@ sealed interface HealthMessage extends DeadLetterSuppression {
    * Asks for a report, which is made after the stop is reserved.
    *
    * @param edition makes it a routine question: the number of the {@link Edition} that the asker
-   *     has. From compatibility level 3
+   *     has
    */
   record Question(Origin origin, Optional<NodeReport.Stop> reserve, OptionalLong edition)
       implements HealthMessage {
@@ -35,6 +35,6 @@ sealed interface HealthMessage extends DeadLetterSuppression {
   /** Ends the reservation that a question has made. */
   record Release(Origin origin) implements HealthMessage {}
 
-  /** A text for whoever listens to its topic on the other node. From compatibility level 3. */
+  /** A text for whoever listens to its topic on the other node. */
   record Note(NodeId sender, String topic, String text) implements HealthMessage {}
 }

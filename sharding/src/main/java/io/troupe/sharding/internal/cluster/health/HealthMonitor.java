@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.Group;
 import io.troupe.actors.spi.Contact;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.OldCopies;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
@@ -29,7 +28,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -129,7 +127,7 @@ public final class HealthMonitor {
   private volatile @Nullable Verdicts verdicts;
   private volatile @Nullable Problems reportedProblems;
   private volatile Consumer<Survey> surveyWatcher = survey -> {};
-  private volatile BooleanSupplier fillsLostDisks = () -> false;
+  private volatile boolean fillsLostDisks;
   private volatile long tickNanos;
   private volatile boolean hasNews;
   private volatile boolean isReady;
@@ -187,9 +185,9 @@ public final class HealthMonitor {
     surveyWatcher = watcher;
   }
 
-  /** Sets what says whether the store may fill a lost disk by itself. It must not block. */
-  public void watchReplacement(BooleanSupplier isEnabled) {
-    fillsLostDisks = isEnabled;
+  /** Sets whether the store may fill a lost disk by itself. */
+  public void setFillsLostDisks(boolean fillsLostDisks) {
+    this.fillsLostDisks = fillsLostDisks;
   }
 
   /** Returns the registry by which other parts add problems to this node's health. */
@@ -261,12 +259,11 @@ public final class HealthMonitor {
     if (!awaited.isEmpty()) {
       artery.ask(knownNodes());
     }
-    boolean asksOthers = surveyor.asksOthers();
     Survey last = recent.newest().orElseGet(() -> noSurvey.apply(placement.get()));
     IntPredicate hasBegun = setup.begunShards().get();
     return surveyor
         .askRoutinely(nodesOf.apply(placement.get()))
-        .thenAccept(reports -> onSurvey(last.next(placement.get(), asksOthers, reports), hasBegun));
+        .thenAccept(reports -> onSurvey(last.next(placement.get(), reports), hasBegun));
   }
 
   /** Returns whether the last survey found all as it shall be, and nothing has changed since. */
@@ -274,11 +271,9 @@ public final class HealthMonitor {
     Survey last = recent.newest().orElse(null);
     return last != null
         && !hasNews
-        && last.asksOthers() == surveyor.asksOthers()
         && last.placement().equals(placement)
         && nodesOf.apply(placement).stream()
-            .allMatch(node ->
-                !last.asksOthers() || host.isReachable(node) == last.report(node).isPresent())
+            .allMatch(node -> host.isReachable(node) == last.report(node).isPresent())
         && last.reports().stream().allMatch(it -> it.phase() == Phase.READY && !it.isDamaged())
         && last.reports().stream().allMatch(it -> it.leaderQuota().isEmpty())
         && areGroupsAtRest.apply(last);
@@ -343,14 +338,11 @@ public final class HealthMonitor {
         problemsToReport(isRoutine).stream()
             .sorted(Comparator.comparing(Finding::severity))
             .limit(MAX_PROBLEMS)
-            .map(this::forReport)
+            .map(HealthMonitor::forReport)
             .toList(),
         survivors.shown(),
-        host.compatibility().supports(Feature.FURTHER_HEALTH_FACTS)
-            && setup.lacksRing().getAsBoolean(),
-        host.compatibility().supports(Feature.QUOTA_REPORTS)
-            ? setup.quota().at(clock.getAsLong(), awaited.isEmpty())
-            : OptionalInt.empty(),
+        setup.lacksRing().getAsBoolean(),
+        setup.quota().at(clock.getAsLong(), awaited.isEmpty()),
         replicas);
   }
 
@@ -359,22 +351,18 @@ public final class HealthMonitor {
         .of(List.of(problem.node()), problem.summary(), problem.remedy());
   }
 
-  private Finding forReport(Finding own) {
-    return host.compatibility().supports(Feature.CODED_FINDINGS)
-        ? new Finding(
-            own.code(),
-            own.severity(),
-            own.nodes(),
-            shortened(own.summary()),
-            shortened(own.remedy()))
-        : FindingCode.ofLine(shortened(own.line()));
+  private static Finding forReport(Finding own) {
+    return new Finding(
+        own.code(), own.severity(), own.nodes(), shortened(own.summary()), shortened(own.remedy()));
   }
 
   private static String shortened(String text) {
     return text.substring(0, Math.min(text.length(), MAX_PROBLEM_CHARS));
   }
 
-  /** Some sources go over all shards. The lines are for people, and no decision rests on them. */
+  /**
+   * Some sources go over all shards. The findings are for people, and no decision rests on them.
+   */
   private List<Finding> problemsToReport(boolean isRoutine) {
     Problems known = reportedProblems;
     long now = clock.getAsLong();
@@ -387,9 +375,7 @@ public final class HealthMonitor {
 
   private List<Integer> wholeShards() {
     int shards = setup.placement().get().map(now -> now.table().keys().shards()).orElse(0);
-    return host.compatibility().supports(Feature.FURTHER_HEALTH_FACTS)
-        ? IntStream.range(0, shards).filter(setup.isWhole()).boxed().toList()
-        : List.of();
+    return IntStream.range(0, shards).filter(setup.isWhole()).boxed().toList();
   }
 
   /**
@@ -409,10 +395,9 @@ public final class HealthMonitor {
   }
 
   private Phase phase() {
-    if (isStopping()) {
-      return Optional.ofNullable(shutdownPhase)
-          .filter(it -> host.compatibility().supports(Feature.FURTHER_HEALTH_FACTS))
-          .orElse(Phase.STOPPING);
+    Phase ending = shutdownPhase;
+    if (ending != null) {
+      return ending;
     } else if (!awaited.isEmpty()) {
       return Phase.STARTING;
     }
@@ -447,7 +432,7 @@ public final class HealthMonitor {
         host::isReachable,
         this::isRefusing,
         hasBegun,
-        new SelfRepairs.Enabled(fillsLostDisks.getAsBoolean(), setup.refillsStates()));
+        new SelfRepairs.Enabled(fillsLostDisks, setup.refillsStates()));
   }
 
   private boolean isRefusing(NodeId node) {
@@ -497,21 +482,16 @@ public final class HealthMonitor {
     return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
   }
 
-  /**
-   * Returns the reachable nodes of the store, by the last reports. Nodes that cannot be asked are
-   * taken to be like this one.
-   */
+  /** Returns the reachable nodes of the store, by the last reports. */
   public Map<NodeId, Candidate> candidates() {
     Optional<Survey> last = Optional.ofNullable(view).map(View::now);
-    Candidate own = new Candidate(Set.copyOf(entityTypes), shard -> true);
     Map<NodeId, Candidate> candidates = new TreeMap<>();
     for (NodeId node : knownNodes()) {
       if (node.equals(self)) {
-        candidates.put(node, own);
+        candidates.put(node, new Candidate(Set.copyOf(entityTypes), _ -> true));
       } else if (host.isReachable(node)) {
-        Candidate unknown = surveyor.asksOthers() ? Candidate.SILENT : own;
         candidates.put(
-            node, last.flatMap(it -> it.report(node)).map(Candidate::of).orElse(unknown));
+            node, last.flatMap(it -> it.report(node)).map(Candidate::of).orElse(Candidate.SILENT));
       }
     }
     return candidates;

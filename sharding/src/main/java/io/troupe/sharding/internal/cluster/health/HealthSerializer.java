@@ -8,7 +8,6 @@ import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Release;
-import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.proto.health.FindingRecord;
 import io.troupe.sharding.internal.proto.health.HealthEnvelope;
@@ -27,7 +26,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
@@ -46,18 +44,18 @@ public class HealthSerializer extends SerializerWithStringManifest {
 
   @Override
   public String manifest(Object message) {
-    if (message instanceof Question) {
-      return "Q";
-    } else if (message instanceof Note) {
-      return "N";
-    }
-    return message instanceof Answer ? "A" : "R";
+    return switch ((HealthMessage) message) {
+      case Question _ -> "Q";
+      case Answer _ -> "A";
+      case Note _ -> "N";
+      case Release _ -> "R";
+    };
   }
 
   @Override
   public byte[] toBinary(Object message) {
     HealthEnvelope.Builder envelope;
-    switch (message) {
+    switch ((HealthMessage) message) {
       case Question question -> {
         envelope = envelope(question.origin());
         question.reserve().map(HealthSerializer::record).ifPresent(envelope::setReserve);
@@ -74,7 +72,7 @@ public class HealthSerializer extends SerializerWithStringManifest {
       case Note note ->
           envelope =
               envelope(new Origin(note.sender(), 0, 0)).setTopic(note.topic()).setText(note.text());
-      default -> envelope = envelope(((Release) message).origin());
+      case Release(Origin origin) -> envelope = envelope(origin);
     }
     return envelope.build().toByteArray();
   }
@@ -104,17 +102,13 @@ public class HealthSerializer extends SerializerWithStringManifest {
             .setTotalBytes(report.disk().totalBytes())
             .addAllEntityTypes(report.entityTypes());
     for (Finding finding : report.problems()) {
-      if (finding.equals(FindingCode.ofLine(finding.summary()))) {
-        record.addProblems(finding.summary());
-      } else {
-        record
-            .addFindingsBuilder()
-            .setCode(finding.code())
-            .setSeverity(FindingRecord.Severity.valueOf(finding.severity().name()))
-            .addAllNodes(finding.nodes().stream().map(NodeId::value).toList())
-            .setSummary(finding.summary())
-            .setRemedy(finding.remedy());
-      }
+      record
+          .addFindingsBuilder()
+          .setCode(finding.code())
+          .setSeverity(FindingRecord.Severity.valueOf(finding.severity().name()))
+          .addAllNodes(finding.nodes().stream().map(NodeId::value).toList())
+          .setSummary(finding.summary())
+          .setRemedy(finding.remedy());
     }
     report.unreachable().forEach(node -> record.addUnreachable(node.value()));
     report.survivors().forEach(node -> record.addSurvivors(node.value()));
@@ -226,10 +220,7 @@ public class HealthSerializer extends SerializerWithStringManifest {
         read.getUnreachableList().stream().map(NodeId::new).toList(),
         List.copyOf(read.getEntityTypesList()),
         read.getReservedList().stream().map(HealthSerializer::stop).toList(),
-        Stream.concat(
-                read.getFindingsList().stream().map(HealthSerializer::finding),
-                read.getProblemsList().stream().map(FindingCode::ofLine))
-            .toList(),
+        read.getFindingsList().stream().map(HealthSerializer::finding).toList(),
         read.getSurvivorsList().stream().map(NodeId::new).toList(),
         read.getLacksRing(),
         read.getLeaderQuotaPlusOne() == 0

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.health;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
@@ -26,9 +25,7 @@ public final class Notes {
   /** Returns whether the note was sent. */
   public boolean send(NodeId node, String topic, String text) {
     NodeId self = host.self().orElseThrow();
-    boolean canSend =
-        node.equals(self)
-            || (host.compatibility().supports(Feature.NODE_NOTES) && host.isReachable(node));
+    boolean canSend = node.equals(self) || host.isReachable(node);
     if (canSend) {
       transport.accept(node, new Note(self, topic, text));
     }

@@ -43,15 +43,14 @@ final class ReadinessCheck {
             .ifPresent(trouble -> obstacles.add(trouble.of(self)));
       } else if (group.staysOn(self) && isBeingFilled(group, self)) {
         obstacles.add(group.trouble(self).orElseThrow().of(self));
-      } else if (!group.isLed()
-          && (group.staysOn(self) || (now.asksOthers() && !group.holders().isEmpty()))) {
+      } else if (!group.isLed() && (group.staysOn(self) || !group.holders().isEmpty())) {
         leaderless.add(group.id());
       }
     }
-    if (isPatient && !leaderless.isEmpty()) {
-      obstacles.add("no leader is known of " + Trouble.some(leaderless));
-    }
-    if (isPatient && now.asksOthers()) {
+    if (isPatient) {
+      if (!leaderless.isEmpty()) {
+        obstacles.add("no leader is known of " + Trouble.some(leaderless));
+      }
       obstacles.addAll(unreached(self, now, isReachable, hasArtery));
       obstacles.addAll(missingTypes(self, now));
     }

@@ -64,10 +64,6 @@ final class StopQuestion {
     List<NodeId> nodes = Survey.nodesOf(placement);
     if (!nodes.contains(node) && !node.equals(self)) {
       return no("there is no node " + node + " in the store, only " + nodes);
-    } else if (!surveyor.asksOthers() && !nodes.equals(List.of(self))) {
-      return no(
-          "the other nodes cannot be asked at compatibility level 1. If the cluster is new, ask"
-              + " again. While it is upgraded, compare the commit indices of their replicas");
     }
     return surveyor
         .survey(placement, Surveyor.TIMEOUT)

@@ -36,10 +36,14 @@ public final class Survey {
   private final Map<GroupId, GroupView> groups;
   private final List<GroupView> shards;
 
+  Survey(Placement placement, Collection<NodeReport> answers) {
+    this(placement, /* asksOthers= */ true, answers);
+  }
+
   /**
    * @param asksOthers false if the other nodes were not asked, so that their silence means nothing
    */
-  Survey(Placement placement, boolean asksOthers, Collection<NodeReport> answers) {
+  private Survey(Placement placement, boolean asksOthers, Collection<NodeReport> answers) {
     this.placement = placement;
     this.asksOthers = asksOthers;
     this.reports = byNode(answers);
@@ -92,15 +96,15 @@ public final class Survey {
   }
 
   /** Returns a later survey, which shares the groups of this one if nothing has changed them. */
-  Survey next(Placement now, boolean nowAsksOthers, Collection<NodeReport> answers) {
+  Survey next(Placement now, Collection<NodeReport> answers) {
     boolean hasSameGroups =
         now.equals(placement)
             && answers.size() == reports.size()
             && answers.stream()
                 .allMatch(it -> report(it.node()).filter(it::hasSameReplicas).isPresent());
     return hasSameGroups
-        ? new Survey(this, now, nowAsksOthers, answers)
-        : new Survey(now, nowAsksOthers, answers);
+        ? new Survey(this, now, /* asksOthers= */ true, answers)
+        : new Survey(now, answers);
   }
 
   /** Returns whether two surveys are known to have the same placement, nodes and replicas. */
@@ -202,10 +206,6 @@ public final class Survey {
 
   public Placement placement() {
     return placement;
-  }
-
-  boolean asksOthers() {
-    return asksOthers;
   }
 
   public Collection<NodeReport> reports() {

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.health;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
@@ -34,9 +33,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Asks the nodes of the store for their reports, and answers their questions. From compatibility
- * level 5 the messages take Troupe's own port if they can. They may overtake each other: a release
- * that comes before its question only leaves a reservation to end by itself. Thread-safe.
+ * Asks the nodes of the store for their reports, and answers their questions. The messages take
+ * Troupe's own port if they can. They may overtake each other: a release that comes before its
+ * question only leaves a reservation to end by itself. Thread-safe.
  */
 public final class Surveyor {
   private static final String NAME = "troupe-health";
@@ -101,11 +100,6 @@ public final class Surveyor {
         ShardingDispatcher.SELECTOR);
   }
 
-  /** Returns whether the other nodes understand questions. */
-  boolean asksOthers() {
-    return host.compatibility().supports(Feature.HEALTH_SURVEYS);
-  }
-
   Notes notes() {
     return notes;
   }
@@ -126,9 +120,8 @@ public final class Surveyor {
   }
 
   CompletionStage<Survey> survey(Placement placement, Question question, Duration limit) {
-    boolean asksOthers = asksOthers();
     return ask(addressees(Survey.nodesOf(placement)), question, limit)
-        .thenApply(reports -> new Survey(placement, asksOthers, reports));
+        .thenApply(reports -> new Survey(placement, reports));
   }
 
   /**
@@ -137,9 +130,6 @@ public final class Surveyor {
    */
   CompletionStage<List<NodeReport>> askRoutinely(List<NodeId> nodes) {
     Origin origin = newQuestion();
-    if (!host.compatibility().supports(Feature.HEALTH_EDITIONS)) {
-      return ask(addressees(nodes), new Question(origin, Optional.empty()), TIMEOUT);
-    }
     Map<NodeId, ReportParts> answers = new TreeMap<>();
     for (NodeId node : addressees(nodes)) {
       ReportParts last = lastRoutine.get(node);
@@ -158,18 +148,13 @@ public final class Surveyor {
     return reportOf(node).thenApply(report -> report.stream().mapToLong(NodeReport::run).findAny());
   }
 
-  /**
-   * Asks a node for the groups in which its replica counts; empty if it does not answer. At a
-   * compatibility level without such questions, another node is not known to count in any group.
-   */
+  /** Asks a node for the groups in which its replica counts; empty if it does not answer. */
   public CompletionStage<Optional<Set<GroupId>>> groupsThatCountOn(NodeId node) {
-    return node.equals(self) || asksOthers()
-        ? reportOf(node).thenApply(report -> report.map(NodeReport::countingGroups))
-        : CompletableFuture.completedStage(Optional.of(Set.of()));
+    return reportOf(node).thenApply(report -> report.map(NodeReport::countingGroups));
   }
 
   private CompletionStage<Optional<NodeReport>> reportOf(NodeId node) {
-    if (!node.equals(self) && !(asksOthers() && host.isReachable(node))) {
+    if (!node.equals(self) && !host.isReachable(node)) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     return ask(List.of(node), new Question(newQuestion(), Optional.empty()), TIMEOUT)
@@ -214,29 +199,28 @@ public final class Surveyor {
   }
 
   private List<NodeId> addressees(List<NodeId> nodes) {
-    Stream<NodeId> others = asksOthers() ? nodes.stream() : Stream.of();
-    return Stream.concat(Stream.of(self), others.filter(host::isReachable)).distinct().toList();
+    return Stream.concat(Stream.of(self), nodes.stream().filter(host::isReachable))
+        .distinct()
+        .toList();
   }
 
   private void send(NodeId node, HealthMessage message) {
     if (node.equals(self)) {
       receive(message);
-    } else if (asksOthers()) {
+    } else {
       host.tell(node, PATH, message);
     }
   }
 
   private void receive(HealthMessage message) {
-    if (message instanceof Question question) {
-      answer(question);
-    } else if (message instanceof Note note) {
-      notes.receive(note);
-    } else if (message instanceof Answer answer) {
-      Optional.ofNullable(open.get(answer.number()))
-          .map(answers -> answers.get(answer.report().node()))
-          .ifPresent(awaited -> awaited.add(answer));
-    } else if (message instanceof Release release) {
-      reservations.release(release.origin());
+    switch (message) {
+      case Question question -> answer(question);
+      case Note note -> notes.receive(note);
+      case Answer answer ->
+          Optional.ofNullable(open.get(answer.number()))
+              .map(answers -> answers.get(answer.report().node()))
+              .ifPresent(awaited -> awaited.add(answer));
+      case Release(Origin origin) -> reservations.release(origin);
     }
   }
 

@@ -69,7 +69,11 @@ public final class SurvivorLists {
   }
 
   private static boolean mayHaveChanged(AdminResult<List<GroupId>> result) {
-    return result.match(done -> !done.value().isEmpty(), refused -> false, unknown -> true);
+    return switch (result) {
+      case AdminResult.Done<List<GroupId>>(List<GroupId> recovered) -> !recovered.isEmpty();
+      case AdminResult.Refused<?> _ -> false;
+      case AdminResult.Unknown<?> _ -> true;
+    };
   }
 
   private synchronized boolean begin(List<NodeId> survivors) {
@@ -90,22 +94,14 @@ public final class SurvivorLists {
   }
 
   private CompletionStage<Survey> survey(Placement placement, List<NodeId> survivors) {
-    if (!surveyor.asksOthers()) {
-      return CompletableFuture.completedStage(Survey.none(placement));
-    }
     return surveyor
         .ask(survivors, new Question(surveyor.newQuestion(), Optional.empty()), Surveyor.TIMEOUT)
         .exceptionally(notAsked -> List.of())
-        .thenApply(reports -> new Survey(placement, true, reports));
+        .thenApply(reports -> new Survey(placement, reports));
   }
 
   private static Optional<String> objection(Survey survey, List<NodeId> survivors) {
-    if (survey.asksOthers()) {
-      return disagreement(survivors, survey.reports()).or(() -> lostDisks(survey));
-    }
-    List<NodeId> sorted = survivors.stream().sorted().toList();
-    String why = "at compatibility level 1 the survivors cannot compare their lists: name them as ";
-    return sorted.equals(survivors) ? Optional.empty() : Optional.of(why + sorted);
+    return disagreement(survivors, survey.reports()).or(() -> lostDisks(survey));
   }
 
   private static Optional<String> disagreement(

@@ -70,9 +70,7 @@ public final class SurvivorLogs {
    * replica does not report while it starts again, or while its node recovers it.
    */
   public List<NodeId> awaitedFor(GroupId id) {
-    return survey.asksOthers() && !cannotElectLeader(id)
-        ? unreported(survey.group(id).orElseThrow())
-        : List.of();
+    return cannotElectLeader(id) ? List.of() : unreported(survey.group(id).orElseThrow());
   }
 
   /** Returns a survivor whose replica belongs to a later recovery of a group than this node's. */

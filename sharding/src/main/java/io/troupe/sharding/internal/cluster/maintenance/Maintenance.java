@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
@@ -129,7 +128,7 @@ public final class Maintenance {
   private void onRefill(RingClient ring, boolean isRefilling) {
     lacksState = isRefilling;
     boolean isReported = placement.get().orElseThrow().refilled().contains(shared.self());
-    if (isRefilling != isReported && shared.compatibility().supports(Feature.REFILLS)) {
+    if (isRefilling != isReported) {
       ring.reportRefill(isRefilling);
     }
   }

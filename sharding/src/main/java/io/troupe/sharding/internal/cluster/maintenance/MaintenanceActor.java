@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.DiskRoom;
 import io.troupe.sharding.internal.common.NodeRun;
@@ -126,7 +125,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   /** Each replica reports its digest at the last checkpoint; the leader makes the next one. */
   private void compareDigests(Shard shard) {
     int number = shard.number();
-    if (!shard.isHere() || !shard.supports(Feature.MAINTENANCE) || isWriting[number]) {
+    if (!shard.isHere() || isWriting[number]) {
       return;
     }
     NodeId self = setup.shared().self();

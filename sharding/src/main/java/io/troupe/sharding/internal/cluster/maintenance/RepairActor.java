@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.GroupStatus;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.database.Damage;
@@ -83,11 +82,8 @@ final class RepairActor extends AbstractBehavior<RepairActor.Event> {
         .build();
   }
 
-  /** At level 1 nothing is repaired: an older leader would not fill this node. */
   private Behavior<Event> onBegin() {
-    boolean isDue =
-        setup.repair().isNeeded() && setup.host().compatibility().supports(Feature.REFILLS);
-    Damage damage = isDue ? setup.repair().check().orElse(null) : null;
+    Damage damage = setup.repair().isNeeded() ? setup.repair().check().orElse(null) : null;
     if (damage == null) {
       timers.startSingleTimer(new Begin(), INTERVAL);
       return this;

@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.cluster.placement;
 
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.cluster.ring.RingRecords;
 import io.troupe.sharding.internal.shard.client.BeginRecords;
@@ -24,21 +22,18 @@ public final class BegunShards implements BeginRecords {
   }
 
   private final RingClient ring;
-  private final Compatibility compatibility;
 
   // Guarded by this.
   private @Nullable Batch underWay;
   private Batch next = new Batch();
 
-  public BegunShards(RingClient ring, Compatibility compatibility) {
+  public BegunShards(RingClient ring) {
     this.ring = ring;
-    this.compatibility = compatibility;
   }
 
   @Override
   public boolean lacks(int shard) {
-    return !RingRecords.hasBegun(ring.newestState(), shard)
-        && compatibility.supports(Feature.BEGUN_SHARDS);
+    return !RingRecords.hasBegun(ring.newestState(), shard);
   }
 
   @Override

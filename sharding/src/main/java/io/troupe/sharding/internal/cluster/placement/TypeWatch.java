@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.placement;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.fitness.FitnessView;
@@ -72,7 +71,7 @@ public final class TypeWatch {
     LeaderChoice now = choice();
     Collection<Candidate> all = now.candidates().values();
     List<Use> own = lackedBySome(used.at(host.surroundings().nanoTime()).stream(), all).toList();
-    if (!own.isEmpty() && hasNotes()) {
+    if (!own.isEmpty()) {
       String text = UseNote.write(own);
       now.candidates().keySet().forEach(node -> health.notes().send(node, UseNote.TOPIC, text));
     }
@@ -96,10 +95,8 @@ public final class TypeWatch {
     changedNanos.values().removeIf(nanos -> now - nanos > PATIENCE.toNanos());
     heard.values().removeIf(note -> now - note.nanos() > NOTE_LIFE.toNanos());
     Stream<Use> uses =
-        hasNotes()
-            ? Stream.concat(
-                used.at(now).stream(), heard.values().stream().flatMap(it -> it.uses().stream()))
-            : allAsAsked();
+        Stream.concat(
+            used.at(now).stream(), heard.values().stream().flatMap(it -> it.uses().stream()));
     return new LeaderChoice(
         self,
         candidates,
@@ -108,19 +105,7 @@ public final class TypeWatch {
         fitness.now());
   }
 
-  /** Without notes, any type may be in use. */
-  private Stream<Use> allAsAsked() {
-    return lastTypes.values().stream()
-        .flatMap(Set::stream)
-        .distinct()
-        .map(type -> new Use(type, true, Set.of()));
-  }
-
   private static Stream<Use> lackedBySome(Stream<Use> uses, Collection<Candidate> all) {
     return uses.filter(use -> all.stream().anyMatch(node -> !node.types().contains(use.type())));
-  }
-
-  private boolean hasNotes() {
-    return host.compatibility().supports(Feature.TYPE_USE_NOTES);
   }
 }

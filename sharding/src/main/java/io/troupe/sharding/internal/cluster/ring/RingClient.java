@@ -4,7 +4,6 @@ import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
@@ -32,7 +31,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -82,7 +80,7 @@ public final class RingClient {
     this.replica =
         LocalReplica.open(
             host,
-            description(this::onState, host.compatibility()::level),
+            description(this::onState),
             GroupOptions.DEFAULT,
             known.hasTable() ? RingRecords.voters(known) : founders,
             pastOf(known),
@@ -186,8 +184,7 @@ public final class RingClient {
     return Stream.of(
             LoneFounder.mayFoundAgain(self.node(), settings, newest, now()).stream(),
             LoneFounder.problem(self.node(), newest, hasLeader, host::isReachable).stream(),
-            SecondNode.problem(newest, host::isReachable).stream()
-                .filter(line -> host.compatibility().supports(Feature.SECOND_NODE_LEAVES)))
+            SecondNode.problem(newest, host::isReachable).stream())
         .flatMap(lines -> lines)
         .toList();
   }
@@ -235,10 +232,11 @@ public final class RingClient {
 
   /** Reports that this node has done so; see {@link #writeState}. */
   public CompletionStage<RingState> reportScrubbed(long upTo) {
-    Scrubbed.Builder report = Scrubbed.newBuilder().setNode(self.node().value()).setUpTo(upTo);
-    if (host.compatibility().supports(Feature.SCRUBBED_DIRECTORIES)) {
-      report.setDirectory(ErasureRecords.numberOf(host.directoryId()));
-    }
+    Scrubbed.Builder report =
+        Scrubbed.newBuilder()
+            .setNode(self.node().value())
+            .setUpTo(upTo)
+            .setDirectory(ErasureRecords.numberOf(host.directoryId()));
     return writeState(RingCommand.newBuilder().setScrubbed(report).build());
   }
 
@@ -271,8 +269,7 @@ public final class RingClient {
 
   /** Returns whether this node is a {@link SecondNode} that may {@link #giveBack} its shards. */
   public boolean mayGiveBack() {
-    return host.compatibility().supports(Feature.SECOND_NODE_LEAVES)
-        && SecondNode.of(newest).equals(Optional.of(self.node()));
+    return SecondNode.of(newest).equals(Optional.of(self.node()));
   }
 
   /** Leaves all shards to the founder, if this node may; returns as {@link #drain} does. */
@@ -320,25 +317,24 @@ public final class RingClient {
   }
 
   private static RingState stateIn(Outcome<RingState> outcome) {
-    return outcome.match(
-        committed -> committed.reply(),
-        rejected -> {
+    return switch (outcome) {
+      case Outcome.Committed<RingState> committed -> committed.reply();
+      case Outcome.Rejected<RingState> rejected ->
           throw new MembersChangeException.Refused(
               "group ring: " + rejected.message() + "; nothing is changed");
-        },
-        unknown -> {
+      case Outcome.Unknown<RingState> unknown ->
           throw new MembersChangeException.Unknown(
               "it is not known whether this was done: " + unknown.message());
-        });
+    };
   }
 
   private static ReplicatedGroup<RingCommand, RingQuery, RingState> description(
-      Consumer<RingState> onChange, IntSupplier level) {
+      Consumer<RingState> onChange) {
     return ReplicatedGroup.of(
         NAME,
         () -> new RingMachine(onChange),
         RingCodec.ofCommands(),
         new ProtobufCodec<>(RingQuery.parser()),
-        RingCodec.ofStates(level));
+        RingCodec.ofStates());
   }
 }

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.Codec;
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
@@ -13,7 +12,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.function.IntSupplier;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 import troupe.shaded.protobuf.MessageLite;
@@ -23,42 +21,36 @@ import troupe.shaded.protobuf.MessageLite;
  * many shards and long names it fits into a message only if it is compressed. Thread-safe.
  */
 final class RingCodec<M extends MessageLite> implements Codec<M> {
-  /** No protobuf message begins so: an earlier release refuses these bytes, and misreads none. */
+  /** No protobuf message begins so. */
   private static final byte COMPRESSED = 0;
 
-  /** Earlier releases send no larger command by default, and no larger reply at all. */
   private static final int PLAIN_COMMAND_BYTES = 128 << 10;
 
-  private static final int PLAIN_REPLY_BYTES = 200 << 10;
+  /** A state is compressed sooner than a command, as the leader sends each to all nodes. */
+  private static final int PLAIN_STATE_BYTES = 8 << 10;
 
-  private static final int SMALL_REPLY_BYTES = 8 << 10;
   private static final int MAX_BYTES = 32 << 20;
 
   private final ProtobufCodec<M> plain;
-  private final IntSupplier maxPlainBytes;
+  private final int maxPlainBytes;
   private final LastResult<M, byte[]> compressed = new LastResult<>(RingCodec::compress);
 
-  private RingCodec(ProtobufCodec<M> plain, IntSupplier maxPlainBytes) {
+  private RingCodec(ProtobufCodec<M> plain, int maxPlainBytes) {
     this.plain = plain;
     this.maxPlainBytes = maxPlainBytes;
   }
 
   static Codec<RingCommand> ofCommands() {
-    return new RingCodec<>(new ProtobufCodec<>(RingCommand.parser()), () -> PLAIN_COMMAND_BYTES);
+    return new RingCodec<>(new ProtobufCodec<>(RingCommand.parser()), PLAIN_COMMAND_BYTES);
   }
 
-  static Codec<RingState> ofStates(IntSupplier level) {
-    return new RingCodec<>(
-        new ProtobufCodec<>(RingState.parser()),
-        () ->
-            !Feature.SMALL_RING_REPLIES.isIn(level.getAsInt())
-                ? PLAIN_REPLY_BYTES
-                : SMALL_REPLY_BYTES);
+  static Codec<RingState> ofStates() {
+    return new RingCodec<>(new ProtobufCodec<>(RingState.parser()), PLAIN_STATE_BYTES);
   }
 
   @Override
   public byte[] encode(M value) {
-    return value.getSerializedSize() <= maxPlainBytes.getAsInt()
+    return value.getSerializedSize() <= maxPlainBytes
         ? plain.encode(value)
         : compressed.apply(value).clone();
   }

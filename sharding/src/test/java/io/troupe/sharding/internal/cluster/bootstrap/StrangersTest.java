@@ -56,11 +56,7 @@ class StrangersTest {
   }
 
   private static Visitor hello(String node, String says) {
-    return new Visitor(new NodeId(node), "at-" + node, 1, says, false, false, false);
-  }
-
-  private static Visitor ofEarlierRelease(String node, boolean isTooOld) {
-    return new Visitor(new NodeId(node), "at-" + node, 1, "", false, true, isTooOld);
+    return new Visitor(new NodeId(node), "at-" + node, 1, says, false, false);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -101,19 +97,12 @@ class StrangersTest {
   }
 
   @Test
-  void an_earlier_release_is_turned_away_from_the_founding_on_or_by_its_level() {
-    Strangers node = founderOfRestore();
-    assertThat(node.refusal(ofEarlierRelease("b", false))).isEmpty();
-    assertThat(node.refusal(ofEarlierRelease("d", false))).isPresent();
+  void a_node_without_a_filter_is_turned_away_only_as_a_clone() {
+    Strangers node = node(20, true);
+    assertThat(founderOfRestore().refusal(hello("d", ""))).isEmpty();
 
-    in(node, 20, true);
-    assertThat(node.refusal(ofEarlierRelease("d", false))).isPresent();
-    assertThat(node.refusal(ofEarlierRelease("e", true))).isPresent();
-    assertThat(node.problems())
-        .map(Finding::line)
-        .hasSize(2)
-        .allMatch(it -> it.contains("an earlier release"));
-    assertThat(node(20, false).refusal(ofEarlierRelease("e", true))).isEmpty();
+    assertThat(node.refusal(new Visitor(new NodeId("d"), "at-d", 1, "", false, true))).isPresent();
+    assertThat(node.problems()).map(Finding::line).singleElement().asString().contains("a clone");
   }
 
   @Test
@@ -122,8 +111,8 @@ class StrangersTest {
     node.onAnswer(new NodeId("d"), "at-d", 1, new KnownStore(10, true, FOUNDERS));
     node.onAnswer(new NodeId("e"), "at-e", 1, new KnownStore(30, true, FOUNDERS));
 
-    assertThat(node.refusal(ofEarlierRelease("d", false))).isPresent();
-    assertThat(node.refusal(ofEarlierRelease("e", false))).isEmpty();
+    assertThat(node.refusal(hello("d", "0 false"))).isPresent();
+    assertThat(node.refusal(hello("e", "0 false"))).isEmpty();
   }
 
   @Test
@@ -134,7 +123,7 @@ class StrangersTest {
 
     for (String name : List.of("b", "c")) {
       String refusal = node(20, true).refusal(hello(name, second.introduction())).orElseThrow();
-      second.refusal(new Visitor(new NodeId("a"), "at-a", 1, refusal, true, false, false));
+      second.refusal(new Visitor(new NodeId("a"), "at-a", 1, refusal, true, false));
     }
 
     assertThat(evidence).containsExactly(new KnownStore(20, true, FOUNDERS));
@@ -163,8 +152,7 @@ class StrangersTest {
 
     assertThat(node.defers(hello("b", "10 false"), false)).isTrue();
     assertThat(node.defers(hello("empty", "0 false"), false)).isTrue();
-    assertThat(node.defers(ofEarlierRelease("old", false), false)).isTrue();
-    assertThat(node.deferred()).containsExactly("at-b", "at-old");
+    assertThat(node.deferred()).containsExactly("at-b");
     assertThat(node.problems()).as("it may only be slow to join").isEmpty();
 
     assertThat(node.defers(hello("seed", "20 false"), false)).isFalse();
@@ -204,6 +192,16 @@ class StrangersTest {
     assertThat(identity.hasBegunEmpty()).as("a silent shard").isFalse();
     identity.onShard(status);
     assertThat(identity.hasBegunEmpty()).isEqualTo(mayBeSecond);
+  }
+
+  @Test
+  void a_shard_tells_of_a_restore_that_the_ring_group_has_not_recorded() {
+    Strangers node = node(20, false);
+
+    new StoreIdentity(true, node, null)
+        .onShard(LoadStatus.newBuilder().setStage(LoadStatus.Stage.RESTORED).build());
+
+    assertThat(node.introduction()).isEqualTo("20 true");
   }
 
   @Test

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +47,7 @@ class DowningTest {
 
   @Test
   void a_former_address_is_downed_without_a_majority_once_the_node_has_joined_again() {
-    Downing downing = downing(3);
+    Downing downing = downing();
     Downing.Member former = member(1, Stores.address(B), true);
     Optional<StoreView> moved =
         Optional.of(new StoreView(A, Stores.placement("abcde", "abc", "cde"), Map.of(B, "new")));
@@ -61,7 +63,7 @@ class DowningTest {
 
   @Test
   void a_member_that_this_node_never_met_is_spared_while_another_node_hears_it() {
-    Downing downing = downing(3);
+    Downing downing = downing();
     List<Downing.Member> members = List.of(member(1, Stores.address(C), true));
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B)));
 
@@ -81,7 +83,7 @@ class DowningTest {
 
   @Test
   void a_report_of_quarantines_keeps_its_bytes() {
-    Report report = new Report(Set.of(), Set.of(C, B), 0);
+    Report report = report(Set.of(), Set.of(C, B), 0);
 
     assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report)))
         .isEqualTo("0a01611a01621a0163");
@@ -98,45 +100,25 @@ class DowningTest {
   }
 
   @Test
-  void the_fields_of_earlier_releases_are_skipped() throws IOException {
-    byte[] bytes = HexFormat.of().parseHex("0a01611a01622201633208feffffffffffffff");
-
-    assertThat(DowningActor.decode(SilenceReport.parseFrom(bytes)))
-        .isEqualTo(new Report(Set.of(), Set.of(B), 0));
-  }
-
-  @Test
-  void below_level_5_a_report_has_none_of_its_fields() {
-    Downing downing = downing(4);
-    downing.onQuarantineOf(2);
-
-    assertThat(
-            downing.decide(List.of(), 1, Optional.of(Stores.view(A, THREE, nodes("b")))).report())
-        .contains(new Report(Set.of(), Set.of(), 1));
-  }
-
-  @Test
   void the_lowest_member_keeps_its_bytes() {
-    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, new Report(Set.of(), Set.of(), -2))))
+    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report(Set.of(), Set.of(), -2))))
         .isEqualTo("0a016129feffffffffffffff");
   }
 
   @Test
-  void a_quarantine_is_reported_from_level_3() {
+  void a_quarantine_is_reported() {
     List<Downing.Member> members = List.of(member(1, Stores.address(B), false));
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B, C)));
-    for (int level : List.of(2, 3)) {
-      Downing downing = downing(level);
-      downing.onQuarantinedBy(1);
+    Downing downing = downing();
+    downing.onQuarantinedBy(1);
 
-      assertThat(downing.decide(members, 1, store).report().orElseThrow().quarantinedBy())
-          .isEqualTo(level == 3 ? Set.of(B) : Set.of());
-    }
+    assertThat(downing.decide(members, 1, store).report().orElseThrow().quarantinedBy())
+        .containsExactly(B);
   }
 
   @Test
   void a_quarantine_from_before_the_other_node_has_joined_counts_when_it_is_a_member() {
-    Downing downing = downing(4);
+    Downing downing = downing();
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B, C)));
     downing.onQuarantinedBy(1);
     assertThat(downing.decide(List.of(), 1, store).report().orElseThrow().quarantinedBy())
@@ -148,7 +130,7 @@ class DowningTest {
     assertThat(joined.report().orElseThrow().quarantinedBy()).containsExactly(B);
   }
 
-  /** The node a, whose cluster has the member 1, gets reports from b and c at level 4. */
+  /** The node a, whose cluster has the member 1, gets reports from b and c. */
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
@@ -177,17 +159,22 @@ class DowningTest {
     Set<NodeId> unreliable = Set.copyOf(nodes(notCounting));
     Downing downing =
         new Downing(
-            DOWN_AFTER,
-            new Downing.Self(1, isOnlySeed, () -> false, () -> unreliable, () -> true, () -> 4));
+            DOWN_AFTER, new Downing.Self(1, isOnlySeed, () -> false, () -> unreliable, () -> true));
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, nodes("bc")));
-    downing.decide(List.of(), a, store);
+    Map<NodeId, Long> clusters = Map.of(A, a, B, b, C, c);
+    List<Downing.Member> members =
+        Stream.of(B, C)
+            .filter(it -> a != 0 && clusters.get(it) == a)
+            .map(it -> member(uidOf(it), Stores.address(it), false))
+            .toList();
+    downing.decide(members, a, store);
 
     for (int round = 1; round <= 2 * DOWN_AFTER; round++) {
       if (round <= reports) {
-        downing.onReport(B, new Report(Set.of(), Set.of(), b));
-        downing.onReport(C, new Report(Set.of(), Set.of(), c));
+        downing.onReport(B, reportOf(B, clusters));
+        downing.onReport(C, reportOf(C, clusters));
       }
-      assertThat(downing.decide(List.of(), a, store).downSelf().isPresent())
+      assertThat(downing.decide(members, a, store).downSelf().isPresent())
           .as("%s, round %d", name, round)
           .isEqualTo(ends && round >= DOWN_AFTER);
     }
@@ -195,7 +182,7 @@ class DowningTest {
 
   @Test
   void a_member_stays_for_long_while_the_others_have_not_heard_of_its_join() {
-    Downing downing = downing(5);
+    Downing downing = downing();
     List<Downing.Member> members =
         List.of(member(1, Stores.address(B), false), member(2, Stores.address(C), false));
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, nodes("bc")));
@@ -220,9 +207,8 @@ class DowningTest {
     assertThat(sides.staying()).containsOnly(B, C);
   }
 
-  private static Downing downing(int level) {
-    return new Downing(
-        DOWN_AFTER, new Downing.Self(9, false, () -> false, Set::of, () -> true, () -> level));
+  private static Downing downing() {
+    return new Downing(DOWN_AFTER, new Downing.Self(9, false, () -> false, Set::of, () -> true));
   }
 
   private static Downing.Member member(long uid, String address, boolean isUnreachable) {
@@ -230,6 +216,24 @@ class DowningTest {
   }
 
   private static Report silent(NodeId... nodes) {
-    return new Report(Set.of(nodes), Set.of(), 0);
+    return report(Set.of(nodes), Set.of(), 0);
+  }
+
+  private static Report report(Set<NodeId> silent, Set<NodeId> quarantinedBy, long lowestMember) {
+    return new Report(silent, quarantinedBy, lowestMember, 0, Set.of(), Set.of(), false);
+  }
+
+  /** Returns a node's report, given the lowest member of each node's cluster, or 0 for none. */
+  private static Report reportOf(NodeId node, Map<NodeId, Long> clusters) {
+    long own = clusters.get(node);
+    Set<NodeId> outsiders =
+        clusters.keySet().stream()
+            .filter(it -> !it.equals(node) && (own == 0 || clusters.get(it) != own))
+            .collect(Collectors.toSet());
+    return new Report(Set.of(), Set.of(), own, uidOf(node), outsiders, Set.of(), false);
+  }
+
+  private static long uidOf(NodeId node) {
+    return List.of(A, B, C).indexOf(node) + 1L;
   }
 }

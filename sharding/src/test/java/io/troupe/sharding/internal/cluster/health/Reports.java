@@ -129,7 +129,7 @@ public final class Reports {
             Set.of(),
             true);
     return new Survey(
-        placement, true, nodes.keySet().stream().map(node -> report(node.value())).toList());
+        placement, nodes.keySet().stream().map(node -> report(node.value())).toList());
   }
 
   NodeReport report(String name) {

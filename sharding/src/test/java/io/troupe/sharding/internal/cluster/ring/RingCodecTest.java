@@ -26,7 +26,7 @@ class RingCodecTest {
     RingCommand publish = RingCommand.newBuilder().setPublish(state.getTable()).build();
 
     byte[] command = RingCodec.ofCommands().encode(publish);
-    byte[] reply = RingCodec.ofStates(() -> 1).encode(state);
+    byte[] reply = RingCodec.ofStates().encode(state);
 
     assertThat(List.of(command.length, reply.length)).allMatch(bytes -> bytes < 64 << 10);
     assertThat(RingCodec.ofCommands().decode(ByteBuffer.wrap(command))).isEqualTo(publish);
@@ -34,11 +34,11 @@ class RingCodecTest {
   }
 
   @Test
-  void a_state_that_an_earlier_release_can_get_is_compressed_only_from_level_3_on() {
-    RingState state = state(509);
+  void only_a_large_state_is_compressed() {
+    RingState small = RingState.newBuilder().addKeepers("a").build();
 
-    assertThat(RingCodec.ofStates(() -> 2).encode(state)).isEqualTo(state.toByteArray());
-    assertThat(RingCodec.ofStates(() -> 3).encode(state).length).isLessThan(16 << 10);
+    assertThat(RingCodec.ofStates().encode(small)).isEqualTo(small.toByteArray());
+    assertThat(RingCodec.ofStates().encode(state(509)).length).isLessThan(16 << 10);
   }
 
   /** Only reading is compared, as the bytes depend on the JDK's zlib. */
@@ -59,7 +59,7 @@ class RingCodecTest {
   }
 
   private static RingState decode(byte[] bytes) {
-    return RingCodec.ofStates(() -> 1).decode(ByteBuffer.wrap(bytes));
+    return RingCodec.ofStates().decode(ByteBuffer.wrap(bytes));
   }
 
   private static RingState state(int shards) {
