@@ -8,10 +8,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.troupe.protocols.paxos.PaxosEvent;
-import io.troupe.protocols.paxos.register.RegisterEvent;
-import io.troupe.protocols.raft.Output;
-import io.troupe.protocols.raft.RaftInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +21,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,27 +83,6 @@ class ArchitectureTest {
         .should()
         .notHaveRawType(Optional.class)
         .check(TROUPE);
-  }
-
-  /**
-   * The defaults of these four are for users' handlers. The compiler no longer finds a case that
-   * ours miss.
-   */
-  @Test
-  void no_handler_of_ours_ignores_a_case_by_default() {
-    for (Class<?> handler :
-        List.of(
-            RaftInput.Handler.class,
-            Output.Handler.class,
-            PaxosEvent.Handler.class,
-            RegisterEvent.Handler.class)) {
-      assertThat(
-              TROUPE.stream()
-                  .filter(type -> !type.isInterface() && type.isAssignableTo(handler))
-                  .flatMap(type -> Stream.of(type.reflect().getMethods())))
-          .isNotEmpty()
-          .noneMatch(method -> method.getDeclaringClass() == handler);
-    }
   }
 
   /** The benchmarks are not built with the rest. */

@@ -63,7 +63,12 @@ public final class Acceptor {
 
   /** Takes one input; returns what the shell must do, in order. */
   public List<PaxosOutput> on(PaxosInput input, long nowNanos) {
-    input.accept(new Inputs(nowNanos));
+    switch (input) {
+      case PaxosInput.Received received -> onReceived(received, nowNanos);
+      case PaxosInput.Persisted persisted -> outbox.persisted(persisted.write());
+      case PaxosInput.Tick _ -> onTick(nowNanos);
+      case PaxosInput.Propose _ -> {}
+    }
     return outbox.drain();
   }
 
@@ -105,131 +110,108 @@ public final class Acceptor {
     synod.acceptors().forEach(each -> outbox.send(each, new Introduce(joining.question())));
   }
 
-  private final class Inputs implements PaxosInput.Handler {
-    private final long nowNanos;
-
-    private Inputs(long nowNanos) {
-      this.nowNanos = nowNanos;
-    }
-
-    @Override
-    public void onTick() {
-      if (!joining.votes() && nowNanos >= wakeAtNanos) {
-        askWhoIsThere(nowNanos);
-      }
-    }
-
-    @Override
-    public void onReceived(PaxosInput.Received input) {
-      PaxosMessage message = input.message();
-      if (joining.votes() || message instanceof Introduce || message instanceof Introduced) {
-        message.accept(new Messages(input.from(), nowNanos));
-      }
-    }
-
-    @Override
-    public void onPersisted(PaxosInput.Persisted input) {
-      outbox.persisted(input.write());
+  private void onTick(long nowNanos) {
+    if (!joining.votes() && nowNanos >= wakeAtNanos) {
+      askWhoIsThere(nowNanos);
     }
   }
 
-  private final class Messages implements PaxosMessage.Handler {
-    private final NodeId from;
-    private final long nowNanos;
-
-    private Messages(NodeId from, long nowNanos) {
-      this.from = from;
-      this.nowNanos = nowNanos;
+  private void onReceived(PaxosInput.Received input, long nowNanos) {
+    PaxosMessage message = input.message();
+    if (joining.votes() || message instanceof Introduce || message instanceof Introduced) {
+      onMessage(input.from(), message, nowNanos);
     }
+  }
 
-    /** Phase 1(b). */
-    @Override
-    public void onPrepare(Prepare message) {
-      Ballot ballot = message.ballot();
-      if (!state.mayPromise(ballot)) {
-        reject(ballot);
-        return;
-      }
-      if (ballot.isAbove(state.promised())) {
-        state = state.promising(ballot);
-        persist(new PaxosEvent.Promised(ballot));
-      }
-      outbox.send(from, new Promise(ballot, state.lastAccepted()));
+  private void onMessage(NodeId from, PaxosMessage message, long nowNanos) {
+    switch (message) {
+      case Prepare prepare -> onPrepare(from, prepare);
+      case Accept accept -> onAccept(from, accept);
+      case Inquire _ ->
+          state.lastAccepted().proposal().ifPresent(it -> outbox.send(from, new Accepted(it)));
+      case Introduce introduce -> onIntroduce(from, introduce, nowNanos);
+      case Introduced introduced -> onIntroduced(from, introduced, nowNanos);
+      case Promise _, Accepted _, Rejected _, PaxosMessage.Chosen _ -> {}
     }
+  }
 
-    /** Phase 2(b). To accept is also to promise (P3). */
-    @Override
-    public void onAccept(Accept message) {
-      Proposal<Bytes> proposal = message.proposal();
-      if (!state.mayAccept(proposal.ballot())) {
-        reject(proposal.ballot());
-        return;
-      }
-      boolean again = state.lastAccepted().equals(proposal);
-      state = state.accepting(proposal);
-      if (!again) {
-        persist(new PaxosEvent.Accepted(proposal));
-      }
-      SortedSet<NodeId> all = new TreeSet<>(synod.learners());
-      all.add(from);
-      all.forEach(each -> outbox.send(each, new Accepted(proposal)));
+  /** Phase 1(b). */
+  private void onPrepare(NodeId from, Prepare message) {
+    Ballot ballot = message.ballot();
+    if (!state.mayPromise(ballot)) {
+      reject(from, ballot);
+      return;
     }
+    if (ballot.isAbove(state.promised())) {
+      state = state.promising(ballot);
+      persist(new PaxosEvent.Promised(ballot));
+    }
+    outbox.send(from, new Promise(ballot, state.lastAccepted()));
+  }
 
-    @Override
-    public void onInquire(Inquire message) {
-      state.lastAccepted().proposal().ifPresent(it -> outbox.send(from, new Accepted(it)));
+  /** Phase 2(b). To accept is also to promise (P3). */
+  private void onAccept(NodeId from, Accept message) {
+    Proposal<Bytes> proposal = message.proposal();
+    if (!state.mayAccept(proposal.ballot())) {
+      reject(from, proposal.ballot());
+      return;
     }
+    boolean again = state.lastAccepted().equals(proposal);
+    state = state.accepting(proposal);
+    if (!again) {
+      persist(new PaxosEvent.Accepted(proposal));
+    }
+    SortedSet<NodeId> all = new TreeSet<>(synod.learners());
+    all.add(from);
+    all.forEach(each -> outbox.send(each, new Accepted(proposal)));
+  }
 
-    /** To one that has lost its memory, the answer is a promise of its ballot. */
-    @Override
-    public void onIntroduce(Introduce message) {
-      Standing before = joining.standing();
-      Introduction answer = joining.answer(from, message.who());
-      boolean promises = joining.votes() && message.who().ballot().isAbove(state.promised());
-      if (promises) {
-        state = state.promising(message.who().ballot());
-      }
-      boolean isNew = !joining.standing().equals(before);
-      if (promises || isNew) {
-        restate();
-      }
-      if (joining.asksAgain()) {
-        askWhoIsThere(nowNanos);
-      }
-      outbox.send(
-          from, new Introduced(answer, Optional.of(state).filter(shown -> joining.votes())));
+  /** To one that has lost its memory, the answer is a promise of its ballot. */
+  private void onIntroduce(NodeId from, Introduce message, long nowNanos) {
+    Standing before = joining.standing();
+    Introduction answer = joining.answer(from, message.who());
+    boolean promises = joining.votes() && message.who().ballot().isAbove(state.promised());
+    if (promises) {
+      state = state.promising(message.who().ballot());
     }
+    boolean isNew = !joining.standing().equals(before);
+    if (promises || isNew) {
+      restate();
+    }
+    if (joining.asksAgain()) {
+      askWhoIsThere(nowNanos);
+    }
+    outbox.send(from, new Introduced(answer, Optional.of(state).filter(shown -> joining.votes())));
+  }
 
-    @Override
-    public void onIntroduced(Introduced message) {
-      Standing before = joining.standing();
-      Ballot asked = joining.ballot();
-      joining.hear(from, message.who(), message.state().map(AcceptorState::promised));
-      if (!joining.ballot().equals(asked)) {
-        latestOfOthers = LastAccepted.nothing();
-      } else if (!asked.equals(Ballot.NONE) && message.who().ballot().equals(asked)) {
-        message.state().ifPresent(theirs -> takeOver(theirs.lastAccepted()));
-      }
-      if (!joining.standing().equals(before)) {
-        restate();
-      }
-      if (joining.asksAgain()) {
-        askWhoIsThere(nowNanos);
-      }
+  private void onIntroduced(NodeId from, Introduced message, long nowNanos) {
+    Standing before = joining.standing();
+    Ballot asked = joining.ballot();
+    joining.hear(from, message.who(), message.state().map(AcceptorState::promised));
+    if (!joining.ballot().equals(asked)) {
+      latestOfOthers = LastAccepted.nothing();
+    } else if (!asked.equals(Ballot.NONE) && message.who().ballot().equals(asked)) {
+      message.state().ifPresent(theirs -> takeOver(from, theirs.lastAccepted()));
     }
+    if (!joining.standing().equals(before)) {
+      restate();
+    }
+    if (joining.asksAgain()) {
+      askWhoIsThere(nowNanos);
+    }
+  }
 
-    private void takeOver(LastAccepted<Bytes> theirs) {
-      if (theirs.ballot().isAbove(latestOfOthers.ballot())) {
-        latestOfOthers = theirs;
-      }
-      if (joining.recalled(from)) {
-        state = joining.takenOver(latestOfOthers);
-        joining.rejoin();
-      }
+  private void takeOver(NodeId from, LastAccepted<Bytes> theirs) {
+    if (theirs.ballot().isAbove(latestOfOthers.ballot())) {
+      latestOfOthers = theirs;
     }
+    if (joining.recalled(from)) {
+      state = joining.takenOver(latestOfOthers);
+      joining.rejoin();
+    }
+  }
 
-    private void reject(Ballot ballot) {
-      outbox.send(from, new Rejected(ballot, state.promised()));
-    }
+  private void reject(NodeId from, Ballot ballot) {
+    outbox.send(from, new Rejected(ballot, state.promised()));
   }
 }

@@ -41,9 +41,4 @@ public final class Backoff {
     limitNanos = limitNanos > maxNanos / 2 ? maxNanos : 2 * limitNanos;
     return pause;
   }
-
-  /** Begins with short pauses again, because something succeeded. */
-  public void reset() {
-    limitNanos = 2 * minNanos;
-  }
 }

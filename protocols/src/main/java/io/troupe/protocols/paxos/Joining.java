@@ -63,11 +63,6 @@ public final class Joining {
   /** Whether the acceptor has promised something as a member. */
   private boolean hasPromised;
 
-  /** Creates the start of an acceptor that, if it is a member, has promised something. */
-  public Joining(NodeId self, QuorumSystem quorums, Standing remembered, long life) {
-    this(self, quorums, remembered, remembered.isMember(), life);
-  }
-
   /**
    * Creates the start of an acceptor.
    *

@@ -45,7 +45,12 @@ public final class Learner {
 
   /** Takes one input; returns what the shell must do, in order. */
   public List<PaxosOutput> on(PaxosInput input, long nowNanos) {
-    input.accept(new Inputs(nowNanos));
+    switch (input) {
+      case PaxosInput.Received received -> onMessage(received.from(), received.message());
+      case PaxosInput.Persisted persisted -> outbox.persisted(persisted.write());
+      case PaxosInput.Tick _ -> onTick(nowNanos);
+      case PaxosInput.Propose _ -> {}
+    }
     return outbox.drain();
   }
 
@@ -75,76 +80,56 @@ public final class Learner {
     }
   }
 
-  private final class Inputs implements PaxosInput.Handler {
-    private final long nowNanos;
-
-    private Inputs(long nowNanos) {
-      this.nowNanos = nowNanos;
-    }
-
-    @Override
-    public void onTick() {
-      if (nowNanos >= wakeAtNanos && chosen == null) {
-        wakeAtNanos = nowNanos + settings.resendNanos();
-        Set<NodeId> all = new HashSet<>(synod.acceptors());
-        all.addAll(synod.learners());
-        all.stream().sorted().forEach(each -> outbox.send(each, new Inquire()));
-      }
-    }
-
-    @Override
-    public void onReceived(PaxosInput.Received input) {
-      input.message().accept(new Messages(input.from()));
-    }
-
-    @Override
-    public void onPersisted(PaxosInput.Persisted input) {
-      outbox.persisted(input.write());
+  private void onTick(long nowNanos) {
+    if (nowNanos >= wakeAtNanos && chosen == null) {
+      wakeAtNanos = nowNanos + settings.resendNanos();
+      Set<NodeId> all = new HashSet<>(synod.acceptors());
+      all.addAll(synod.learners());
+      all.stream().sorted().forEach(each -> outbox.send(each, new Inquire()));
     }
   }
 
-  private final class Messages implements PaxosMessage.Handler {
-    private final NodeId from;
-
-    private Messages(NodeId from) {
-      this.from = from;
+  private void onMessage(NodeId from, PaxosMessage message) {
+    switch (message) {
+      case Accepted accepted -> onAccepted(from, accepted);
+      case Chosen told -> learn(told.proposal());
+      case Inquire _ -> onInquire(from);
+      case PaxosMessage.Prepare _,
+          PaxosMessage.Promise _,
+          PaxosMessage.Accept _,
+          PaxosMessage.Rejected _,
+          PaxosMessage.Introduce _,
+          PaxosMessage.Introduced _ -> {}
     }
+  }
 
-    @Override
-    public void onAccepted(Accepted message) {
-      if (chosen == null && synod.acceptors().contains(from)) {
-        Proposal<Bytes> vote = message.proposal();
-        votes.merge(from, vote, Messages::later);
-        if (synod.quorums().isPhase2Quorum(votersFor(vote.ballot()))) {
-          learn(vote);
-        }
+  private void onAccepted(NodeId from, Accepted message) {
+    if (chosen == null && synod.acceptors().contains(from)) {
+      Proposal<Bytes> vote = message.proposal();
+      votes.merge(from, vote, Learner::later);
+      if (synod.quorums().isPhase2Quorum(votersFor(vote.ballot()))) {
+        learn(vote);
       }
     }
+  }
 
-    @Override
-    public void onChosen(Chosen message) {
-      learn(message.proposal());
+  private void onInquire(NodeId from) {
+    if (!from.equals(self) && chosen != null) {
+      outbox.send(from, new Chosen(chosen));
     }
+  }
 
-    @Override
-    public void onInquire(Inquire message) {
-      if (!from.equals(self) && chosen != null) {
-        outbox.send(from, new Chosen(chosen));
+  private static Proposal<Bytes> later(Proposal<Bytes> one, Proposal<Bytes> other) {
+    return one.ballot().isAtLeast(other.ballot()) ? one : other;
+  }
+
+  private Set<NodeId> votersFor(Ballot ballot) {
+    Set<NodeId> voters = new HashSet<>();
+    votes.forEach((voter, vote) -> {
+      if (vote.ballot().equals(ballot)) {
+        voters.add(voter);
       }
-    }
-
-    private static Proposal<Bytes> later(Proposal<Bytes> one, Proposal<Bytes> other) {
-      return one.ballot().isAtLeast(other.ballot()) ? one : other;
-    }
-
-    private Set<NodeId> votersFor(Ballot ballot) {
-      Set<NodeId> voters = new HashSet<>();
-      votes.forEach((voter, vote) -> {
-        if (vote.ballot().equals(ballot)) {
-          voters.add(voter);
-        }
-      });
-      return voters;
-    }
+    });
+    return voters;
   }
 }

@@ -12,7 +12,6 @@ import io.troupe.protocols.paxos.PaxosEvent.RoundsReserved;
  * have one each. Not thread-safe.
  */
 public final class PaxosMemory {
-  private final Fold fold = new Fold();
   private Standing standing = Standing.outside(0);
   private AcceptorState<Bytes> acceptor = AcceptorState.initial();
   private ReservedRounds rounds = ReservedRounds.NONE;
@@ -39,7 +38,12 @@ public final class PaxosMemory {
    * @throws IllegalStateException if it does not fit: the journal is damaged
    */
   public void apply(PaxosEvent event) {
-    event.accept(fold);
+    switch (event) {
+      case Promised promised -> acceptor = acceptor.promising(promised.ballot());
+      case Accepted accepted -> acceptor = acceptor.accepting(accepted.proposal());
+      case RoundsReserved reserved -> rounds = rounds.then(reserved.incarnation(), reserved.upTo());
+      case Restated restated -> onRestated(restated);
+    }
   }
 
   @Override
@@ -47,26 +51,8 @@ public final class PaxosMemory {
     return acceptor + ", " + rounds;
   }
 
-  private final class Fold implements PaxosEvent.Handler {
-    @Override
-    public void onPromised(Promised event) {
-      acceptor = acceptor.promising(event.ballot());
-    }
-
-    @Override
-    public void onAccepted(Accepted event) {
-      acceptor = acceptor.accepting(event.proposal());
-    }
-
-    @Override
-    public void onRoundsReserved(RoundsReserved event) {
-      rounds = rounds.then(event.incarnation(), event.upTo());
-    }
-
-    @Override
-    public void onRestated(Restated event) {
-      standing = event.standing();
-      acceptor = event.state();
-    }
+  private void onRestated(Restated event) {
+    standing = event.standing();
+    acceptor = event.state();
   }
 }

@@ -16,30 +16,6 @@ public sealed interface PaxosMessage {
   /** Returns the roles of the receiving node that the message is meant for. */
   List<PaxosRole> receivers();
 
-  /** Calls the one matching method of {@code handler}. */
-  void accept(Handler handler);
-
-  /** Has one method for each message. A role overrides those that it is sent. */
-  interface Handler {
-    default void onPrepare(Prepare message) {}
-
-    default void onPromise(Promise message) {}
-
-    default void onAccept(Accept message) {}
-
-    default void onAccepted(Accepted message) {}
-
-    default void onRejected(Rejected message) {}
-
-    default void onChosen(Chosen message) {}
-
-    default void onInquire(Inquire message) {}
-
-    default void onIntroduce(Introduce message) {}
-
-    default void onIntroduced(Introduced message) {}
-  }
-
   /**
    * Phase 1(a), proposer to acceptor: promise not to accept anything below {@code ballot}, and say
    * what you have accepted.
@@ -48,11 +24,6 @@ public sealed interface PaxosMessage {
     @Override
     public List<PaxosRole> receivers() {
       return List.of(ACCEPTOR);
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onPrepare(this);
     }
   }
 
@@ -72,11 +43,6 @@ public sealed interface PaxosMessage {
     public List<PaxosRole> receivers() {
       return List.of(PROPOSER);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onPromise(this);
-    }
   }
 
   /** Phase 2(a), proposer to acceptor: accept this proposal. */
@@ -85,11 +51,6 @@ public sealed interface PaxosMessage {
     public List<PaxosRole> receivers() {
       return List.of(ACCEPTOR);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onAccept(this);
-    }
   }
 
   /** Phase 2(b), acceptor to the proposer and all learners: it has accepted this (§2.3). */
@@ -97,11 +58,6 @@ public sealed interface PaxosMessage {
     @Override
     public List<PaxosRole> receivers() {
       return List.of(PROPOSER, LEARNER);
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onAccepted(this);
     }
   }
 
@@ -120,11 +76,6 @@ public sealed interface PaxosMessage {
     public List<PaxosRole> receivers() {
       return List.of(PROPOSER);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onRejected(this);
-    }
   }
 
   /** This proposal is chosen. Any node that knows it may tell others. */
@@ -132,11 +83,6 @@ public sealed interface PaxosMessage {
     @Override
     public List<PaxosRole> receivers() {
       return List.of(PROPOSER, LEARNER);
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onChosen(this);
     }
   }
 
@@ -146,11 +92,6 @@ public sealed interface PaxosMessage {
     public List<PaxosRole> receivers() {
       return List.of(ACCEPTOR, LEARNER);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onInquire(this);
-    }
   }
 
   /** Acceptor to acceptors, before it votes: say who you are (see {@link Joining}). */
@@ -158,11 +99,6 @@ public sealed interface PaxosMessage {
     @Override
     public List<PaxosRole> receivers() {
       return List.of(ACCEPTOR);
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onIntroduce(this);
     }
   }
 
@@ -176,11 +112,6 @@ public sealed interface PaxosMessage {
     @Override
     public List<PaxosRole> receivers() {
       return List.of(ACCEPTOR);
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onIntroduced(this);
     }
   }
 }

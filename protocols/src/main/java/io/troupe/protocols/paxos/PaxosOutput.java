@@ -10,21 +10,6 @@ import java.util.List;
  * already durable when the role emits it: see {@link Outbox}.
  */
 public sealed interface PaxosOutput {
-  /** Calls the one matching method of {@code handler}. */
-  void accept(Handler handler);
-
-  /** Has one method for each output. */
-  interface Handler {
-    void onPersist(Persist output);
-
-    void onSend(Send output);
-
-    void onDecided(Decided output);
-
-    void onPhaseChanged(PhaseChanged output);
-
-    void onExhausted(Exhausted output);
-  }
 
   /**
    * Append these events to the role's journal, all or nothing and after all earlier writes; when
@@ -37,31 +22,16 @@ public sealed interface PaxosOutput {
     public Persist {
       events = List.copyOf(events);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onPersist(this);
-    }
   }
 
   /** Send a message, perhaps to a role of the same node. It may get lost. */
-  record Send(NodeId to, PaxosMessage message) implements PaxosOutput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onSend(this);
-    }
-  }
+  record Send(NodeId to, PaxosMessage message) implements PaxosOutput {}
 
   /**
    * The value of this proposal is chosen, for ever: tell those who wait. A proposer says so once
    * for each time it was asked after it knew, a learner once.
    */
-  record Decided(Proposal<Bytes> chosen) implements PaxosOutput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onDecided(this);
-    }
-  }
+  record Decided(Proposal<Bytes> chosen) implements PaxosOutput {}
 
   /**
    * A proposer entered another phase. Only people and tests need to know.
@@ -69,21 +39,11 @@ public sealed interface PaxosOutput {
    * @param ballot of the attempt; {@link Ballot#NONE} before the first
    * @param why a phrase for a log line
    */
-  record PhaseChanged(Phase phase, Ballot ballot, String why) implements PaxosOutput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onPhaseChanged(this);
-    }
-  }
+  record PhaseChanged(Phase phase, Ballot ballot, String why) implements PaxosOutput {}
 
   /**
    * No ballot is above {@code seen} any more, so this proposer has stopped. That takes 2^62 rounds,
    * or a node that lies.
    */
-  record Exhausted(Ballot seen) implements PaxosOutput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onExhausted(this);
-    }
-  }
+  record Exhausted(Ballot seen) implements PaxosOutput {}
 }

@@ -75,7 +75,12 @@ public final class Proposer {
 
   /** Takes one input; returns what the shell must do, in order. */
   public List<PaxosOutput> on(PaxosInput input, long nowNanos) {
-    input.accept(new Inputs(nowNanos));
+    switch (input) {
+      case PaxosInput.Received received -> onMessage(received.from(), received.message(), nowNanos);
+      case PaxosInput.Persisted persisted -> outbox.persisted(persisted.write());
+      case PaxosInput.Tick _ -> onTick(nowNanos);
+      case PaxosInput.Propose propose -> onPropose(propose, nowNanos);
+    }
     return outbox.drain();
   }
 
@@ -91,11 +96,6 @@ public final class Proposer {
   /** Returns the ballot of the latest attempt; {@link Ballot#NONE} before the first. */
   public Ballot ballot() {
     return ballot;
-  }
-
-  /** Returns the chosen proposal, if this role knows it. */
-  public Optional<Proposal<Bytes>> chosen() {
-    return Optional.ofNullable(chosen);
   }
 
   private void enter(Phase next, String why) {
@@ -179,118 +179,94 @@ public final class Proposer {
         : synod.quorums().isPhase2Lost(rejected);
   }
 
-  private final class Inputs implements PaxosInput.Handler {
-    private final long nowNanos;
-
-    private Inputs(long nowNanos) {
-      this.nowNanos = nowNanos;
+  private void onTick(long nowNanos) {
+    if (nowNanos < wakeAtNanos) {
+      return;
     }
-
-    @Override
-    public void onTick() {
-      if (nowNanos < wakeAtNanos) {
-        return;
-      }
-      switch (phase) {
-        case BACKING_OFF -> prepare("tries again", nowNanos);
-        case PREPARING, ACCEPTING -> {
-          if (rejected.isEmpty()) {
-            wakeAtNanos = nowNanos + settings.resendNanos();
-            if (outbox.isDurable()) {
-              ask();
-            }
-          } else {
-            backOff("some reject it, too few of the others answer", nowNanos);
+    switch (phase) {
+      case BACKING_OFF -> prepare("tries again", nowNanos);
+      case PREPARING, ACCEPTING -> {
+        if (rejected.isEmpty()) {
+          wakeAtNanos = nowNanos + settings.resendNanos();
+          if (outbox.isDurable()) {
+            ask();
           }
+        } else {
+          backOff("some reject it, too few of the others answer", nowNanos);
         }
-        case IDLE, DECIDED, EXHAUSTED -> wakeAtNanos = Long.MAX_VALUE;
       }
+      case IDLE, DECIDED, EXHAUSTED -> wakeAtNanos = Long.MAX_VALUE;
     }
+  }
 
-    @Override
-    public void onReceived(PaxosInput.Received input) {
-      input.message().accept(new Messages(input.from(), nowNanos));
+  private void onPropose(PaxosInput.Propose input, long nowNanos) {
+    if (wanted == null) {
+      wanted = input.value();
     }
-
-    @Override
-    public void onPersisted(PaxosInput.Persisted input) {
-      outbox.persisted(input.write());
+    if (chosen != null) {
+      outbox.emit(new Decided(chosen));
+    } else if (phase == Phase.IDLE) {
+      prepare("was asked to", nowNanos);
+    } else if (phase == Phase.EXHAUSTED) {
+      outbox.emit(new PaxosOutput.Exhausted(seen));
     }
+  }
 
-    @Override
-    public void onPropose(PaxosInput.Propose input) {
-      if (wanted == null) {
-        wanted = input.value();
-      }
-      if (chosen != null) {
-        outbox.emit(new Decided(chosen));
-      } else if (phase == Phase.IDLE) {
-        prepare("was asked to", nowNanos);
-      } else if (phase == Phase.EXHAUSTED) {
-        outbox.emit(new PaxosOutput.Exhausted(seen));
+  private void onMessage(NodeId from, PaxosMessage message, long nowNanos) {
+    switch (message) {
+      case Promise promise -> onPromise(from, promise, nowNanos);
+      case Accepted accepted -> onAccepted(from, accepted);
+      case Rejected rejected -> onRejected(from, rejected, nowNanos);
+      case Chosen told -> decide(told.proposal(), "is told by " + from);
+      case Prepare _,
+          Accept _,
+          PaxosMessage.Inquire _,
+          PaxosMessage.Introduce _,
+          PaxosMessage.Introduced _ -> {}
+    }
+  }
+
+  private void onPromise(NodeId from, Promise message, long nowNanos) {
+    if (phase == Phase.PREPARING && isOfThisAttempt(from, message.ballot())) {
+      promises.add(from, message.lastAccepted());
+      rejected.remove(from);
+      if (promises.isQuorumOf(synod.quorums())) {
+        propose(nowNanos);
       }
     }
   }
 
-  private final class Messages implements PaxosMessage.Handler {
-    private final NodeId from;
-    private final long nowNanos;
-
-    private Messages(NodeId from, long nowNanos) {
-      this.from = from;
-      this.nowNanos = nowNanos;
-    }
-
-    @Override
-    public void onPromise(Promise message) {
-      if (phase == Phase.PREPARING && isOfThisAttempt(message.ballot())) {
-        promises.add(from, message.lastAccepted());
-        rejected.remove(from);
-        if (promises.isQuorumOf(synod.quorums())) {
-          propose(nowNanos);
-        }
+  private void onAccepted(NodeId from, Accepted message) {
+    if (phase == Phase.ACCEPTING && isOfThisAttempt(from, message.proposal().ballot())) {
+      accepted.add(from);
+      rejected.remove(from);
+      if (synod.quorums().isPhase2Quorum(accepted)) {
+        decide(message.proposal(), accepted.size() + " accepted");
+        synod.learners().forEach(each -> outbox.send(each, new Chosen(message.proposal())));
       }
     }
+  }
 
-    @Override
-    public void onAccepted(Accepted message) {
-      if (phase == Phase.ACCEPTING && isOfThisAttempt(message.proposal().ballot())) {
-        accepted.add(from);
-        rejected.remove(from);
-        if (synod.quorums().isPhase2Quorum(accepted)) {
-          decide(message.proposal(), accepted.size() + " accepted");
-          synod.learners().forEach(each -> outbox.send(each, new Chosen(message.proposal())));
-        }
+  private void onRejected(NodeId from, Rejected message, long nowNanos) {
+    seen = Ballot.max(seen, message.promised());
+    boolean waits = phase == Phase.PREPARING || phase == Phase.ACCEPTING;
+    if (waits && isOfThisAttempt(from, message.ballot()) && !hasGranted(from)) {
+      rejected.add(from);
+      if (isHopeless()) {
+        backOff("rejected by " + rejected.size() + " for " + message.promised(), nowNanos);
       }
     }
+  }
 
-    @Override
-    public void onRejected(Rejected message) {
-      seen = Ballot.max(seen, message.promised());
-      boolean waits = phase == Phase.PREPARING || phase == Phase.ACCEPTING;
-      if (waits && isOfThisAttempt(message.ballot()) && !hasGranted()) {
-        rejected.add(from);
-        if (isHopeless()) {
-          backOff("rejected by " + rejected.size() + " for " + message.promised(), nowNanos);
-        }
-      }
-    }
+  private boolean isOfThisAttempt(NodeId from, Ballot of) {
+    return of.equals(ballot) && synod.acceptors().contains(from);
+  }
 
-    @Override
-    public void onChosen(Chosen message) {
-      decide(message.proposal(), "is told by " + from);
-    }
-
-    private boolean isOfThisAttempt(Ballot of) {
-      return of.equals(ballot) && synod.acceptors().contains(from);
-    }
-
-    /**
-     * Returns whether the sender has granted the request before. Then it has only rejected a
-     * repetition, and what it granted still counts.
-     */
-    private boolean hasGranted() {
-      return phase == Phase.ACCEPTING ? accepted.contains(from) : promises.isFrom(from);
-    }
+  /**
+   * Returns whether the sender has granted the request before. Then it has only rejected a
+   * repetition, and what it granted still counts.
+   */
+  private boolean hasGranted(NodeId from) {
+    return phase == Phase.ACCEPTING ? accepted.contains(from) : promises.isFrom(from);
   }
 }

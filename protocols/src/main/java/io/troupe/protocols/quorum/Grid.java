@@ -16,12 +16,12 @@ import java.util.Set;
 public record Grid(List<List<NodeId>> rows) implements QuorumSystem {
   public Grid(List<List<NodeId>> rows) {
     this.rows = rows.stream().map(List::copyOf).toList();
-    if (rows.isEmpty() || rows.get(0).isEmpty()) {
+    if (rows.isEmpty() || rows.getFirst().isEmpty()) {
       throw new IllegalArgumentException("a grid needs at least one acceptor");
     }
     Set<NodeId> all = new HashSet<>();
     for (List<NodeId> row : rows) {
-      if (row.size() != rows.get(0).size()) {
+      if (row.size() != rows.getFirst().size()) {
         throw new IllegalArgumentException("the rows of a grid must be equally long: " + rows);
       }
       for (NodeId node : row) {
@@ -44,7 +44,7 @@ public record Grid(List<List<NodeId>> rows) implements QuorumSystem {
 
   @Override
   public boolean isPhase2Quorum(Collection<NodeId> nodes) {
-    for (int column = 0; column < rows.get(0).size(); column++) {
+    for (int column = 0; column < rows.getFirst().size(); column++) {
       int place = column;
       if (rows.stream().allMatch(row -> nodes.contains(row.get(place)))) {
         return true;

@@ -210,7 +210,17 @@ final class Candidate implements RaftRole {
 
   @Override
   public RaftRole onMessage(NodeId from, RaftHeader header, RaftMessage message, long nowNanos) {
-    return message.accept(new Messages(from, header, message, nowNanos));
+    return switch (message) {
+      case PreVoteReply reply -> onPreVoteReply(from, header, reply, nowNanos);
+      case VoteReply reply -> onVoteReply(from, header, reply, nowNanos);
+      case RequestPreVote request -> onRequestPreVote(from, request, nowNanos);
+      case RequestVote request -> onRequestVote(from, request, nowNanos);
+      case AppendEntries _, InstallSnapshot _ -> fromLeader(from, header, message, nowNanos);
+      case TimeoutNow request -> onTimeoutNow(from, request, nowNanos);
+      case AppendAccepted _, AppendRejected _, SnapshotChunkAccepted _ -> this;
+      case RaftMessage.KeepLog _ ->
+          throw new IllegalArgumentException("not for a role: " + message);
+    };
   }
 
   /** Another node has appeared, and may be the one that was waited for: asks again soon. */
@@ -265,100 +275,57 @@ final class Candidate implements RaftRole {
     return count(nowNanos);
   }
 
-  private final class Messages implements RaftMessage.Handler<RaftRole> {
-    private final NodeId from;
-    private final RaftHeader header;
-    private final RaftMessage message;
-    private final long nowNanos;
+  private RaftRole onPreVoteReply(
+      NodeId from, RaftHeader header, PreVoteReply reply, long nowNanos) {
+    boolean mine = stage == Stage.PRE_VOTE && reply.proposedTerm() == context.term() + 1;
+    return mine ? record(from, header.log(), reply.granted(), nowNanos) : this;
+  }
 
-    private Messages(NodeId from, RaftHeader header, RaftMessage message, long nowNanos) {
-      this.from = from;
-      this.header = header;
-      this.message = message;
-      this.nowNanos = nowNanos;
+  private RaftRole onVoteReply(NodeId from, RaftHeader header, VoteReply reply, long nowNanos) {
+    boolean mine = stage == Stage.VOTE && reply.term() == context.term();
+    if (mine && reply.granted()) {
+      othersUntilNanos = Math.max(othersUntilNanos, nowNanos + reply.promisedNanos());
     }
+    return mine ? record(from, header.log(), reply.granted(), nowNanos) : this;
+  }
 
-    @Override
-    public RaftRole onPreVoteReply(PreVoteReply reply) {
-      boolean mine = stage == Stage.PRE_VOTE && reply.proposedTerm() == context.term() + 1;
-      return mine ? record(from, header.log(), reply.granted(), nowNanos) : Candidate.this;
+  private RaftRole onRequestPreVote(NodeId from, RequestPreVote request, long nowNanos) {
+    boolean granted = ballots.answer(from, request, false);
+    if (granted && lost != null && context.turn(from, lost) < context.turn(context.self, lost)) {
+      context.because(from + " is a candidate too, and goes first");
+      return Follower.withoutLeader(context, nowNanos);
     }
+    return this;
+  }
 
-    @Override
-    public RaftRole onVoteReply(VoteReply reply) {
-      boolean mine = stage == Stage.VOTE && reply.term() == context.term();
-      if (mine && reply.granted()) {
-        othersUntilNanos = Math.max(othersUntilNanos, nowNanos + reply.promisedNanos());
-      }
-      return mine ? record(from, header.log(), reply.granted(), nowNanos) : Candidate.this;
+  private RaftRole onRequestVote(NodeId from, RequestVote request, long nowNanos) {
+    if (ballots.answer(from, request, nowNanos)) {
+      return Follower.withoutLeader(context, nowNanos);
     }
+    if (stage == Stage.VOTE && request.term() == context.term()) {
+      onSplitVote(from, nowNanos);
+    }
+    return this;
+  }
 
-    @Override
-    public RaftRole onRequestPreVote(RequestPreVote request) {
-      boolean granted = ballots.answer(from, request, false);
-      if (granted && lost != null && context.turn(from, lost) < context.turn(context.self, lost)) {
-        context.because(from + " is a candidate too, and goes first");
-        return Follower.withoutLeader(context, nowNanos);
-      }
-      return Candidate.this;
+  /** Both may be short of one vote: one stands again soon, before the other does. */
+  private void onSplitVote(NodeId from, long nowNanos) {
+    if (context.self.compareTo(from) < 0) {
+      isSplit = true;
+      long soon = nowNanos + context.settings.heartbeatIntervalNanos();
+      deadlineNanos = Math.min(deadlineNanos, soon);
     }
+  }
 
-    @Override
-    public RaftRole onRequestVote(RequestVote request) {
-      if (ballots.answer(from, request, nowNanos)) {
-        return Follower.withoutLeader(context, nowNanos);
-      }
-      if (stage == Stage.VOTE && request.term() == context.term()) {
-        onSplitVote();
-      }
-      return Candidate.this;
-    }
+  /** Follows another replica that leads this term, and lets the follower answer. */
+  private RaftRole fromLeader(NodeId from, RaftHeader header, RaftMessage message, long nowNanos) {
+    RaftRole follower = Follower.withoutLeader(context, nowNanos);
+    RaftRole next = follower.onMessage(from, header, message, nowNanos);
+    return message.term() == context.term() ? next : this;
+  }
 
-    /** Both may be short of one vote: one stands again soon, before the other does. */
-    private void onSplitVote() {
-      if (context.self.compareTo(from) < 0) {
-        isSplit = true;
-        long soon = nowNanos + context.settings.heartbeatIntervalNanos();
-        deadlineNanos = Math.min(deadlineNanos, soon);
-      }
-    }
-
-    @Override
-    public RaftRole onAppendEntries(AppendEntries request) {
-      return fromLeader();
-    }
-
-    @Override
-    public RaftRole onInstallSnapshot(InstallSnapshot request) {
-      return fromLeader();
-    }
-
-    /** Follows another replica that leads this term, and lets the follower answer. */
-    private RaftRole fromLeader() {
-      RaftRole follower = Follower.withoutLeader(context, nowNanos);
-      RaftRole next = follower.onMessage(from, header, message, nowNanos);
-      return message.term() == context.term() ? next : Candidate.this;
-    }
-
-    @Override
-    public RaftRole onTimeoutNow(TimeoutNow request) {
-      boolean preVoting = stage == Stage.PRE_VOTE && request.term() == context.term();
-      return preVoting ? onTransfer(context, from, nowNanos) : Candidate.this;
-    }
-
-    @Override
-    public RaftRole onAppendAccepted(AppendAccepted reply) {
-      return Candidate.this;
-    }
-
-    @Override
-    public RaftRole onAppendRejected(AppendRejected reply) {
-      return Candidate.this;
-    }
-
-    @Override
-    public RaftRole onSnapshotChunkAccepted(SnapshotChunkAccepted reply) {
-      return Candidate.this;
-    }
+  private RaftRole onTimeoutNow(NodeId from, TimeoutNow request, long nowNanos) {
+    boolean preVoting = stage == Stage.PRE_VOTE && request.term() == context.term();
+    return preVoting ? onTransfer(context, from, nowNanos) : this;
   }
 }

@@ -163,7 +163,21 @@ final class Follower implements RaftRole {
 
   @Override
   public RaftRole onMessage(NodeId from, RaftHeader header, RaftMessage message, long nowNanos) {
-    return message.accept(new Messages(from, nowNanos));
+    return switch (message) {
+      case AppendEntries request -> onAppendEntries(from, request, nowNanos);
+      case InstallSnapshot request -> onInstallSnapshot(from, request, nowNanos);
+      case RequestPreVote request -> onRequestPreVote(from, request, nowNanos);
+      case RequestVote request -> onRequestVote(from, request, nowNanos);
+      case TimeoutNow request -> onTimeoutNow(from, request, nowNanos);
+      case PreVoteReply _,
+          VoteReply _,
+          AppendAccepted _,
+          AppendRejected _,
+          SnapshotChunkAccepted _ ->
+          this;
+      case RaftMessage.KeepLog _ ->
+          throw new IllegalArgumentException("not for a role: " + message);
+    };
   }
 
   /**
@@ -301,7 +315,7 @@ final class Follower implements RaftRole {
   }
 
   private AppendAccepted accepted(long round, long match) {
-    return new AppendAccepted(context.term(), round, match);
+    return new AppendAccepted(context.term(), round, match, 0);
   }
 
   /** Without a permit it still answers: it counts as a voter, so its leader must hear it. */
@@ -326,113 +340,73 @@ final class Follower implements RaftRole {
         from, new AppendRejected(context.term(), request.round(), prev, hint));
   }
 
-  private final class Messages implements RaftMessage.Handler<RaftRole> {
-    private final NodeId from;
-    private final long nowNanos;
-
-    private Messages(NodeId from, long nowNanos) {
-      this.from = from;
-      this.nowNanos = nowNanos;
+  private RaftRole onRequestPreVote(NodeId from, RequestPreVote request, long nowNanos) {
+    ballots.answer(from, request, hearsLeader(nowNanos) && !isLeader(from));
+    holdsMore |= !context.membership.accepts(request.last());
+    if (holdsMore && leader != null && !hearsLeader(nowNanos)) {
+      standSoon(from, nowNanos); // both miss the leader, and the other cannot succeed it
     }
-
-    @Override
-    public RaftRole onRequestPreVote(RequestPreVote request) {
-      ballots.answer(from, request, hearsLeader(nowNanos) && !isLeader(from));
-      holdsMore |= !context.membership.accepts(request.last());
-      if (holdsMore && leader != null && !hearsLeader(nowNanos)) {
-        standSoon(from, nowNanos); // both miss the leader, and the other cannot succeed it
-      }
-      if (request.term() >= context.term()) {
-        onPeerUnreachable(from, nowNanos); // a leader that stands leads no more
-      }
-      wake(nowNanos);
-      return Follower.this;
+    if (request.term() >= context.term()) {
+      onPeerUnreachable(from, nowNanos); // a leader that stands leads no more
     }
+    wake(nowNanos);
+    return this;
+  }
 
-    @Override
-    public RaftRole onRequestVote(RequestVote request) {
-      if (ballots.answer(from, request, nowNanos)) {
-        postponeElection(nowNanos);
-        electionDeadlineNanos += context.patienceNanos(from);
-        candidate = from;
-      } else if (!context.membership.accepts(request.last())) {
-        standSoon(from, nowNanos);
-      }
-      return Follower.this;
+  private RaftRole onRequestVote(NodeId from, RequestVote request, long nowNanos) {
+    if (ballots.answer(from, request, nowNanos)) {
+      postponeElection(nowNanos);
+      electionDeadlineNanos += context.patienceNanos(from);
+      candidate = from;
+    } else if (!context.membership.accepts(request.last())) {
+      standSoon(from, nowNanos);
     }
+    return this;
+  }
 
-    @Override
-    public RaftRole onAppendEntries(AppendEntries request) {
-      if (request.term() < context.term()) {
-        context.answerOlderTerm(from);
-      } else if (context.lacksState) {
-        hear(from, nowNanos);
-        askForSnapshot(from, request.round(), nowNanos);
-      } else {
-        hear(from, nowNanos);
-        append(from, request, nowNanos);
-        LogPosition last = context.log().last();
-        boolean hasAll = last.equals(request.prev()) && last.index() == context.commitIndex();
-        if (request.rest() && hasAll && context.reachable.contains(from)) {
-          rest(nowNanos);
-        }
-      }
-      return Follower.this;
-    }
-
-    @Override
-    public RaftRole onInstallSnapshot(InstallSnapshot request) {
-      if (request.term() < context.term()) {
-        context.answerOlderTerm(from);
-        return Follower.this;
-      }
+  private RaftRole onAppendEntries(NodeId from, AppendEntries request, long nowNanos) {
+    if (request.term() < context.term()) {
+      context.answerOlderTerm(from);
+    } else if (context.lacksState) {
       hear(from, nowNanos);
-      if (context.needsSnapshot(request.file().position())) {
-        leaderSends = request.file();
-        snapshotRound = request.round();
-        context.outbox.emit(
-            new Output.StoreSnapshotChunk(request.file(), request.offset(), request.chunk()));
-      } else if (context.lacksState) {
-        askForSnapshot(from, request.round(), nowNanos);
-      } else {
-        long match = Math.min(context.commitIndex(), context.durableLog.index());
-        context.outbox.sendInParallel(from, accepted(request.round(), match));
+      askForSnapshot(from, request.round(), nowNanos);
+    } else {
+      hear(from, nowNanos);
+      append(from, request, nowNanos);
+      LogPosition last = context.log().last();
+      boolean hasAll = last.equals(request.prev()) && last.index() == context.commitIndex();
+      if (request.rest() && hasAll && context.reachable.contains(from)) {
+        rest(nowNanos);
       }
-      return Follower.this;
     }
+    return this;
+  }
 
-    @Override
-    public RaftRole onTimeoutNow(TimeoutNow message) {
-      return message.term() == context.term()
-              && !context.lacksState
-              && context.membership.mayStand(context.commitIndex(), holdsMore)
-          ? Candidate.onTransfer(context, from, nowNanos)
-          : Follower.this;
+  private RaftRole onInstallSnapshot(NodeId from, InstallSnapshot request, long nowNanos) {
+    if (request.term() < context.term()) {
+      context.answerOlderTerm(from);
+      return this;
     }
+    hear(from, nowNanos);
+    if (context.needsSnapshot(request.file().position())) {
+      leaderSends = request.file();
+      snapshotRound = request.round();
+      context.outbox.emit(
+          new Output.StoreSnapshotChunk(request.file(), request.offset(), request.chunk()));
+    } else if (context.lacksState) {
+      askForSnapshot(from, request.round(), nowNanos);
+    } else {
+      long match = Math.min(context.commitIndex(), context.durableLog.index());
+      context.outbox.sendInParallel(from, accepted(request.round(), match));
+    }
+    return this;
+  }
 
-    @Override
-    public RaftRole onPreVoteReply(PreVoteReply reply) {
-      return Follower.this;
-    }
-
-    @Override
-    public RaftRole onVoteReply(VoteReply reply) {
-      return Follower.this;
-    }
-
-    @Override
-    public RaftRole onAppendAccepted(AppendAccepted reply) {
-      return Follower.this;
-    }
-
-    @Override
-    public RaftRole onAppendRejected(AppendRejected reply) {
-      return Follower.this;
-    }
-
-    @Override
-    public RaftRole onSnapshotChunkAccepted(SnapshotChunkAccepted reply) {
-      return Follower.this;
-    }
+  private RaftRole onTimeoutNow(NodeId from, TimeoutNow message, long nowNanos) {
+    return message.term() == context.term()
+            && !context.lacksState
+            && context.membership.mayStand(context.commitIndex(), holdsMore)
+        ? Candidate.onTransfer(context, from, nowNanos)
+        : this;
   }
 }

@@ -222,7 +222,18 @@ final class Leader implements RaftRole {
 
   @Override
   public RaftRole onMessage(NodeId from, RaftHeader header, RaftMessage message, long nowNanos) {
-    return message.accept(new Messages(from, header, nowNanos));
+    return switch (message) {
+      case AppendAccepted reply -> onAppendAccepted(from, header, reply, nowNanos);
+      case AppendRejected reply -> onAppendRejected(from, header, reply, nowNanos);
+      case SnapshotChunkAccepted reply -> onSnapshotChunkAccepted(from, header, reply, nowNanos);
+      case RequestPreVote request -> onRequestPreVote(from, request, nowNanos);
+      case RequestVote request -> onRequestVote(from, request, nowNanos);
+      case AppendEntries request -> fromOtherLeader(from, request.term());
+      case InstallSnapshot request -> fromOtherLeader(from, request.term());
+      case TimeoutNow _, PreVoteReply _, VoteReply _ -> this;
+      case RaftMessage.KeepLog _ ->
+          throw new IllegalArgumentException("not for a role: " + message);
+    };
   }
 
   void propose(RaftInput.Propose proposal, long nowNanos) {
@@ -446,109 +457,71 @@ final class Leader implements RaftRole {
     reads.advance(context.hasCommittedInTerm(), nowNanos);
   }
 
-  private final class Messages implements RaftMessage.Handler<RaftRole> {
-    private final NodeId from;
-    private final RaftHeader header;
-    private final long nowNanos;
+  /** Returns the peer that sent an answer, unless the answer is of no use in this term. */
+  private Optional<Peer> hear(
+      NodeId from, RaftHeader header, long term, long round, long nowNanos) {
+    boolean isMine = term == context.term() && round <= replication.round();
+    long known = context.membership.members().logOf(from);
+    return replication
+        .find(from)
+        .filter(peer -> isMine && peer.hear(header, known, round, context.log(), nowNanos));
+  }
 
-    private Messages(NodeId from, RaftHeader header, long nowNanos) {
-      this.from = from;
-      this.header = header;
-      this.nowNanos = nowNanos;
-    }
+  private RaftRole onAppendAccepted(
+      NodeId from, RaftHeader header, AppendAccepted reply, long nowNanos) {
+    hear(from, header, reply.term(), reply.round(), nowNanos)
+        .ifPresent(peer -> {
+          replication.onAccepted(peer, reply, nowNanos);
+          noteRest(nowNanos);
+          advanceCommit(nowNanos);
+          if (context.lacksState) {
+            transfer.begin(Optional.of(from), nowNanos);
+          }
+          transfer.proceed(nowNanos);
+        });
+    return this;
+  }
 
-    /** Returns the peer that sent an answer, unless the answer is of no use in this term. */
-    private Optional<Peer> hear(long term, long round) {
-      boolean isMine = term == context.term() && round <= replication.round();
-      long known = context.membership.members().logOf(from);
-      return replication
-          .find(from)
-          .filter(peer -> isMine && peer.hear(header, known, round, context.log(), nowNanos));
+  private RaftRole onAppendRejected(
+      NodeId from, RaftHeader header, AppendRejected reply, long nowNanos) {
+    if (reply.rejected() == 0 && feeds(from)) {
+      wake(nowNanos); // it may be looking for its leader, and know neither term nor round
     }
+    hear(from, header, reply.term(), reply.round(), nowNanos)
+        .ifPresent(peer -> {
+          wake(nowNanos);
+          replication.onRejected(peer, reply, nowNanos);
+          reads.advance(context.hasCommittedInTerm(), nowNanos);
+        });
+    return this;
+  }
 
-    @Override
-    public RaftRole onAppendAccepted(AppendAccepted reply) {
-      hear(reply.term(), reply.round())
-          .ifPresent(peer -> {
-            replication.onAccepted(peer, reply, nowNanos);
-            noteRest(nowNanos);
-            advanceCommit(nowNanos);
-            if (context.lacksState) {
-              transfer.begin(Optional.of(from), nowNanos);
-            }
-            transfer.proceed(nowNanos);
-          });
-      return Leader.this;
-    }
+  private RaftRole onSnapshotChunkAccepted(
+      NodeId from, RaftHeader header, SnapshotChunkAccepted reply, long nowNanos) {
+    hear(from, header, reply.term(), reply.round(), nowNanos)
+        .ifPresent(peer -> replication.onChunkAccepted(peer, reply, nowNanos));
+    return this;
+  }
 
-    @Override
-    public RaftRole onAppendRejected(AppendRejected reply) {
-      if (reply.rejected() == 0 && feeds(from)) {
-        wake(nowNanos); // it may be looking for its leader, and know neither term nor round
-      }
-      hear(reply.term(), reply.round())
-          .ifPresent(peer -> {
-            wake(nowNanos);
-            replication.onRejected(peer, reply, nowNanos);
-            reads.advance(context.hasCommittedInTerm(), nowNanos);
-          });
-      return Leader.this;
+  private RaftRole onRequestPreVote(NodeId from, RequestPreVote request, long nowNanos) {
+    ballots.answer(from, request, true);
+    wake(nowNanos);
+    if (request.term() == context.term()) {
+      inform(from, nowNanos);
     }
+    return this;
+  }
 
-    @Override
-    public RaftRole onSnapshotChunkAccepted(SnapshotChunkAccepted reply) {
-      hear(reply.term(), reply.round())
-          .ifPresent(peer -> replication.onChunkAccepted(peer, reply, nowNanos));
-      return Leader.this;
-    }
+  private RaftRole onRequestVote(NodeId from, RequestVote request, long nowNanos) {
+    ballots.answer(from, request, nowNanos);
+    return this;
+  }
 
-    @Override
-    public RaftRole onRequestPreVote(RequestPreVote request) {
-      ballots.answer(from, request, true);
-      wake(nowNanos);
-      if (request.term() == context.term()) {
-        inform(from, nowNanos);
-      }
-      return Leader.this;
+  private RaftRole fromOtherLeader(NodeId from, long term) {
+    if (term == context.term()) {
+      throw new IllegalStateException("I1: " + from + " and this node both lead term " + term);
     }
-
-    @Override
-    public RaftRole onRequestVote(RequestVote request) {
-      ballots.answer(from, request, nowNanos);
-      return Leader.this;
-    }
-
-    @Override
-    public RaftRole onAppendEntries(AppendEntries request) {
-      return fromOtherLeader(request.term());
-    }
-
-    @Override
-    public RaftRole onInstallSnapshot(InstallSnapshot request) {
-      return fromOtherLeader(request.term());
-    }
-
-    private RaftRole fromOtherLeader(long term) {
-      if (term == context.term()) {
-        throw new IllegalStateException("I1: " + from + " and this node both lead term " + term);
-      }
-      context.answerOlderTerm(from);
-      return Leader.this;
-    }
-
-    @Override
-    public RaftRole onTimeoutNow(TimeoutNow message) {
-      return Leader.this;
-    }
-
-    @Override
-    public RaftRole onPreVoteReply(PreVoteReply reply) {
-      return Leader.this;
-    }
-
-    @Override
-    public RaftRole onVoteReply(VoteReply reply) {
-      return Leader.this;
-    }
+    context.answerOlderTerm(from);
+    return this;
   }
 }

@@ -11,68 +11,24 @@ import io.troupe.protocols.NodeId;
  */
 @InternalApi
 public sealed interface LogEvent {
-  /** Calls the one matching method of {@code handler}. */
-  void accept(Handler handler);
-
-  /** Has one method for each event. */
-  interface Handler {
-    void onStarted(Started event);
-
-    void onTermStarted(TermStarted event);
-
-    void onVoteCast(VoteCast event);
-
-    void onFrameAppended(FrameAppended event);
-
-    void onSuffixTruncated(SuffixTruncated event);
-
-    void onLogCompacted(LogCompacted event);
-
-    void onSnapshotInstalled(SnapshotInstalled event);
-  }
 
   /**
    * The replica started; {@code incarnation} is larger than in any earlier life of it. The first
    * such event names the log: see {@link RaftHeader}.
    */
-  record Started(long incarnation) implements LogEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onStarted(this);
-    }
-  }
+  record Started(long incarnation) implements LogEvent {}
 
   /** A larger term was seen; no vote is given in it yet. */
-  record TermStarted(long term) implements LogEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onTermStarted(this);
-    }
-  }
+  record TermStarted(long term) implements LogEvent {}
 
   /** A vote was given in {@code term}, which also becomes the current term. */
-  record VoteCast(long term, NodeId candidate) implements LogEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onVoteCast(this);
-    }
-  }
+  record VoteCast(long term, NodeId candidate) implements LogEvent {}
 
   /** A frame was appended after the last entry. */
-  record FrameAppended(Frame frame) implements LogEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onFrameAppended(this);
-    }
-  }
+  record FrameAppended(Frame frame) implements LogEvent {}
 
   /** All entries from {@code fromIndex} on, which starts a frame, were removed (§5.3). */
-  record SuffixTruncated(long fromIndex) implements LogEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onSuffixTruncated(this);
-    }
-  }
+  record SuffixTruncated(long fromIndex) implements LogEvent {}
 
   /**
    * A durable snapshot of this replica stands for the log up to {@code snapshot}, and the frames up
@@ -91,12 +47,7 @@ public sealed interface LogEvent {
       Vote vote,
       long incarnation,
       long log)
-      implements LogEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onLogCompacted(this);
-    }
-  }
+      implements LogEvent {}
 
   /**
    * A leader's snapshot replaced the whole log (§7): it covers more than the log did, or the log
@@ -106,10 +57,5 @@ public sealed interface LogEvent {
    */
   record SnapshotInstalled(
       LogPosition snapshot, Members members, long term, Vote vote, long incarnation, long log)
-      implements LogEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onSnapshotInstalled(this);
-    }
-  }
+      implements LogEvent {}
 }

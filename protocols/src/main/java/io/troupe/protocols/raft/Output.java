@@ -15,44 +15,6 @@ import java.util.Optional;
  */
 @InternalApi
 public sealed interface Output {
-  /** Calls the one matching method of {@code handler}. */
-  void accept(Handler handler);
-
-  /**
-   * Has one method for each output. A default method does nothing: it is for handlers that only
-   * watch. A handler that acts on outputs must override all methods.
-   */
-  interface Handler {
-    void onPersist(Persist output);
-
-    void onSend(Send output);
-
-    void onSendSnapshotChunk(SendSnapshotChunk output);
-
-    void onApply(Apply output);
-
-    void onRestoreSnapshot(RestoreSnapshot output);
-
-    void onTakeSnapshot(TakeSnapshot output);
-
-    void onStoreSnapshotChunk(StoreSnapshotChunk output);
-
-    void onProposalAppended(ProposalAppended output);
-
-    void onProposalRefused(ProposalRefused output);
-
-    void onReadReady(ReadReady output);
-
-    void onReadRefused(ReadRefused output);
-
-    void onRoleChanged(RoleChanged output);
-
-    default void onMembersCommitted(MembersCommitted output) {}
-
-    default void onOtherGroup(OtherGroup output) {}
-
-    default void onEntriesLost(EntriesLost output) {}
-  }
 
   /**
    * Append these events to the journal, all or nothing and after all earlier writes; when they are
@@ -65,20 +27,10 @@ public sealed interface Output {
     public Persist {
       events = List.copyOf(events);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onPersist(this);
-    }
   }
 
   /** Send a message, with {@link RaftReplica#header} beside it. It may get lost. */
-  record Send(NodeId to, RaftMessage message) implements Output {
-    @Override
-    public void accept(Handler handler) {
-      handler.onSend(this);
-    }
-  }
+  record Send(NodeId to, RaftMessage message) implements Output {}
 
   /**
    * The follower holds the snapshot at {@code position} up to {@code offset}: read what follows,
@@ -102,11 +54,6 @@ public sealed interface Output {
       SnapshotFile file = new SnapshotFile(position, members, lengthBytes, checksum);
       return new RaftMessage.InstallSnapshot(term, file, chunkOffset, chunk, round);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onSendSnapshotChunk(this);
-    }
   }
 
   /** These frames are committed: apply them. They follow the last ones without a gap. */
@@ -114,31 +61,16 @@ public sealed interface Output {
     public Apply {
       frames = List.copyOf(frames);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onApply(this);
-    }
   }
 
   /** Replace the machine's state by the durable snapshot at {@code position}. */
-  record RestoreSnapshot(LogPosition position) implements Output {
-    @Override
-    public void accept(Handler handler) {
-      handler.onRestoreSnapshot(this);
-    }
-  }
+  record RestoreSnapshot(LogPosition position) implements Output {}
 
   /**
    * Take a snapshot of the machine after all frames handed out so far, the last of which is {@code
    * position}; answer {@link RaftInput.SnapshotTaken} or {@link RaftInput.SnapshotFailed}.
    */
-  record TakeSnapshot(LogPosition position) implements Output {
-    @Override
-    public void accept(Handler handler) {
-      handler.onTakeSnapshot(this);
-    }
-  }
+  record TakeSnapshot(LogPosition position) implements Output {}
 
   /**
    * Keep a chunk of the leader's snapshot and answer {@link RaftInput.SnapshotChunkStored} with how
@@ -151,33 +83,13 @@ public sealed interface Output {
     public LogPosition position() {
       return file.position();
     }
-
-    /** Returns whether this chunk ends the file. */
-    public boolean last() {
-      return offset + chunk.size() == file.lengthBytes();
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onStoreSnapshotChunk(this);
-    }
   }
 
   /** The proposal became the entries of this frame. It is not committed yet. */
-  record ProposalAppended(long id, long term, long firstIndex) implements Output {
-    @Override
-    public void accept(Handler handler) {
-      handler.onProposalAppended(this);
-    }
-  }
+  record ProposalAppended(long id, long term, long firstIndex) implements Output {}
 
   /** The proposal was not appended and never will be. */
-  record ProposalRefused(long id, Refusal reason) implements Output {
-    @Override
-    public void accept(Handler handler) {
-      handler.onProposalRefused(this);
-    }
-  }
+  record ProposalRefused(long id, Refusal reason) implements Output {}
 
   /**
    * A read that sees all frames handed out so far, up to {@code index}, is linearizable.
@@ -189,16 +101,6 @@ public sealed interface Output {
     public ReadReady {
       ids = List.copyOf(ids);
     }
-
-    /** Makes one of a replica without a lease. */
-    public ReadReady(List<Long> ids, long index) {
-      this(ids, index, Long.MIN_VALUE);
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onReadReady(this);
-    }
   }
 
   /** The reads cannot be served here. */
@@ -206,52 +108,27 @@ public sealed interface Output {
     public ReadRefused {
       ids = List.copyOf(ids);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onReadRefused(this);
-    }
   }
 
   /**
    * From {@code index} on, and for good until the next such output, these are the members. A leader
    * that does not count among them is to get {@link RaftInput.TransferLeadership} soon.
    */
-  record MembersCommitted(long index, Members members) implements Output {
-    @Override
-    public void accept(Handler handler) {
-      handler.onMembersCommitted(this);
-    }
-  }
+  record MembersCommitted(long index, Members members) implements Output {}
 
   /**
    * {@code node} has a group of the same name that was begun on its own. The two do not hear each
    * other. Emitted once for each such node.
    */
-  record OtherGroup(NodeId node) implements Output {
-    @Override
-    public void accept(Handler handler) {
-      handler.onOtherGroup(this);
-    }
-  }
+  record OtherGroup(NodeId node) implements Output {}
 
   /** The role, the term or the known leader changed. */
   record RoleChanged(RoleKind role, long term, Optional<NodeId> leader, String why)
-      implements Output {
-    @Override
-    public void accept(Handler handler) {
-      handler.onRoleChanged(this);
-    }
-  }
+      implements Output {}
 
   /**
    * Tell people that {@code node} came back without entries that its disk had acknowledged. It gets
    * them again.
    */
-  record EntriesLost(NodeId node) implements Output {
-    @Override
-    public void accept(Handler handler) {
-      handler.onEntriesLost(this);
-    }
-  }
+  record EntriesLost(NodeId node) implements Output {}
 }

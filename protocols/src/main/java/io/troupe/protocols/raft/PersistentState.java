@@ -18,7 +18,6 @@ import io.troupe.protocols.raft.Vote.VotedFor;
 @InternalApi
 public final class PersistentState {
   private final RaftLog log = new RaftLog();
-  private final Fold fold = new Fold();
   private long term;
   private Vote vote = Vote.NOT_VOTED;
   private long incarnation;
@@ -65,7 +64,15 @@ public final class PersistentState {
    * @throws IllegalStateException if it does not fit the state: the journal is damaged
    */
   public void apply(LogEvent event) {
-    event.accept(fold);
+    switch (event) {
+      case FrameAppended appended -> log.append(appended.frame());
+      case SuffixTruncated truncated -> log.truncateFrom(truncated.fromIndex());
+      case TermStarted started -> enter(started.term(), Vote.NOT_VOTED, started);
+      case VoteCast cast -> enter(cast.term(), new VotedFor(cast.candidate()), cast);
+      case Started started -> onStarted(started);
+      case LogCompacted compacted -> onLogCompacted(compacted);
+      case SnapshotInstalled installed -> onSnapshotInstalled(installed);
+    }
   }
 
   private void enter(long newTerm, Vote newVote, LogEvent event) {
@@ -99,47 +106,21 @@ public final class PersistentState {
     return "term " + term + " " + vote + " incarnation " + incarnation + " last " + log.last();
   }
 
-  private final class Fold implements LogEvent.Handler {
-    @Override
-    public void onStarted(Started event) {
-      if (event.incarnation() <= incarnation) {
-        throw new IllegalStateException(
-            "the log has " + event + " after incarnation " + incarnation);
-      }
-      incarnation = event.incarnation();
-      logName = logName == 0 ? incarnation : logName;
+  private void onStarted(Started event) {
+    if (event.incarnation() <= incarnation) {
+      throw new IllegalStateException("the log has " + event + " after incarnation " + incarnation);
     }
+    incarnation = event.incarnation();
+    logName = logName == 0 ? incarnation : logName;
+  }
 
-    @Override
-    public void onTermStarted(TermStarted event) {
-      enter(event.term(), Vote.NOT_VOTED, event);
-    }
+  private void onLogCompacted(LogCompacted event) {
+    restate(event.term(), event.vote(), event.incarnation(), event.log());
+    log.compact(event.snapshot(), event.start(), event.members());
+  }
 
-    @Override
-    public void onVoteCast(VoteCast event) {
-      enter(event.term(), new VotedFor(event.candidate()), event);
-    }
-
-    @Override
-    public void onFrameAppended(FrameAppended event) {
-      log.append(event.frame());
-    }
-
-    @Override
-    public void onSuffixTruncated(SuffixTruncated event) {
-      log.truncateFrom(event.fromIndex());
-    }
-
-    @Override
-    public void onLogCompacted(LogCompacted event) {
-      restate(event.term(), event.vote(), event.incarnation(), event.log());
-      log.compact(event.snapshot(), event.start(), event.members());
-    }
-
-    @Override
-    public void onSnapshotInstalled(SnapshotInstalled event) {
-      restate(event.term(), event.vote(), event.incarnation(), event.log());
-      log.replaceBy(event.snapshot(), event.members());
-    }
+  private void onSnapshotInstalled(SnapshotInstalled event) {
+    restate(event.term(), event.vote(), event.incarnation(), event.log());
+    log.replaceBy(event.snapshot(), event.members());
   }
 }

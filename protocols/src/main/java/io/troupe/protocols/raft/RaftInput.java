@@ -11,89 +11,18 @@ import java.util.Optional;
 /** One thing that can happen to a replica. */
 @InternalApi
 public sealed interface RaftInput {
-  /** Calls the one matching method of {@code handler}. */
-  void accept(Handler handler);
-
-  /**
-   * Has one method for each input. A default method does nothing: it is for handlers that only
-   * watch. A handler that acts on inputs must override all methods.
-   */
-  interface Handler {
-    void onTick(Tick input);
-
-    void onReceived(Received input);
-
-    void onPersisted(Persisted input);
-
-    void onPropose(Propose input);
-
-    void onRead(Read input);
-
-    void onSnapshotTaken(SnapshotTaken input);
-
-    void onSnapshotFailed(SnapshotFailed input);
-
-    default void onShortenLog(ShortenLog input) {}
-
-    default void onLimitLog(LimitLog input) {}
-
-    default void onSnapshotBeingRead(SnapshotBeingRead input) {}
-
-    void onSnapshotChunkStored(SnapshotChunkStored input);
-
-    void onSnapshotUnavailable(SnapshotUnavailable input);
-
-    void onTransferLeadership(TransferLeadership input);
-
-    default void onChangeMembers(ChangeMembers input) {}
-
-    default void onGoOnAlone(GoOnAlone input) {}
-
-    /** Ignores the input unless overridden. */
-    default void onLeadFirst(LeadFirst input) {}
-
-    default void onPeerReachable(PeerReachable input) {}
-
-    void onPeerUnreachable(PeerUnreachable input);
-
-    default void onRequestUnanswered(RequestUnanswered input) {}
-
-    default void onRequestRefused(RequestRefused input) {}
-
-    default void onCopyPermitted(CopyPermitted input) {}
-  }
 
   /**
    * Time has passed. This input is due whenever {@link RaftReplica#wakeAtNanos} is reached, and
    * harmless before.
    */
-  record Tick() implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onTick(this);
-    }
-  }
+  record Tick() implements RaftInput {}
 
   /** A message of another replica arrived. */
-  record Received(NodeId from, RaftHeader header, RaftMessage message) implements RaftInput {
-    /** Returns the sender's incarnation. */
-    public long incarnation() {
-      return header.incarnation();
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onReceived(this);
-    }
-  }
+  record Received(NodeId from, RaftHeader header, RaftMessage message) implements RaftInput {}
 
   /** Everything up to {@link Output.Persist} number {@code write} is durable. */
-  record Persisted(long write) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onPersisted(this);
-    }
-  }
+  record Persisted(long write) implements RaftInput {}
 
   /**
    * Replicate these commands. Answered at once by {@link Output.ProposalAppended} or {@link
@@ -103,12 +32,7 @@ public sealed interface RaftInput {
    * @param count number of commands, at least 1
    * @param commands the encoded commands
    */
-  record Propose(long id, int count, Bytes commands) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onPropose(this);
-    }
-  }
+  record Propose(long id, int count, Bytes commands) implements RaftInput {}
 
   /**
    * Ask for a linearizable read (diss. §6.4). Answered, perhaps later, by {@link Output.ReadReady}
@@ -123,19 +47,6 @@ public sealed interface RaftInput {
     public Read {
       support = Map.copyOf(support);
     }
-
-    public Read(long id, boolean byQuorum) {
-      this(id, byQuorum, Map.of());
-    }
-
-    public Read(long id) {
-      this(id, false);
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onRead(this);
-    }
   }
 
   /**
@@ -143,36 +54,17 @@ public sealed interface RaftInput {
    *
    * @param writtenBytes bytes that were written for it; 0 if the state is on disk anyway
    */
-  record SnapshotTaken(LogPosition position, long writtenBytes) implements RaftInput {
-    public SnapshotTaken(LogPosition position) {
-      this(position, 0);
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onSnapshotTaken(this);
-    }
-  }
+  record SnapshotTaken(LogPosition position, long writtenBytes) implements RaftInput {}
 
   /** No snapshot could be taken; answers {@link Output.TakeSnapshot}. */
-  record SnapshotFailed() implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onSnapshotFailed(this);
-    }
-  }
+  record SnapshotFailed() implements RaftInput {}
 
   /**
    * The node needs room: compact the log once, so that about {@code keptBytes} of it stay. That
    * takes a snapshot unless the last one will do. Entries that are not committed, or that a leader
    * keeps for a follower, go later.
    */
-  record ShortenLog(long keptBytes) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onShortenLog(this);
-    }
-  }
+  record ShortenLog(long keptBytes) implements RaftInput {}
 
   /**
    * The state is on disk, and may be large. From now on the log is kept for members that lack it
@@ -181,23 +73,13 @@ public sealed interface RaftInput {
    * @param absentBytes the most that is kept for a member that is not being filled
    * @param extraBytes archived bytes that do not count against {@link RaftSettings#maxLogBytes}
    */
-  record LimitLog(long absentBytes, long extraBytes) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onLimitLog(this);
-    }
-  }
+  record LimitLog(long absentBytes, long extraBytes) implements RaftInput {}
 
   /**
    * The shell has read more of a state, and sends no chunk to any follower until it has read all.
    * It says so more often than {@link RaftSettings#diskStallTimeoutNanos}.
    */
-  record SnapshotBeingRead() implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onSnapshotBeingRead(this);
-    }
-  }
+  record SnapshotBeingRead() implements RaftInput {}
 
   /**
    * The bytes of a snapshot received so far; answers {@link Output.StoreSnapshotChunk}.
@@ -212,42 +94,22 @@ public sealed interface RaftInput {
     public LogPosition position() {
       return file.position();
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onSnapshotChunkStored(this);
-    }
   }
 
   /**
    * The snapshot to be sent does not exist any more, or cannot be read; answers {@link
    * Output.SendSnapshotChunk}.
    */
-  record SnapshotUnavailable(NodeId to, LogPosition position) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onSnapshotUnavailable(this);
-    }
-  }
+  record SnapshotUnavailable(NodeId to, LogPosition position) implements RaftInput {}
 
   /**
    * This replica should be the first leader. If it knows no term yet, it stands without waiting for
    * an election timeout; otherwise nothing changes.
    */
-  record LeadFirst() implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onLeadFirst(this);
-    }
-  }
+  record LeadFirst() implements RaftInput {}
 
   /** Hand leadership to {@code target}, or to the most up-to-date follower. */
-  record TransferLeadership(Optional<NodeId> target) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onTransferLeadership(this);
-    }
-  }
+  record TransferLeadership(Optional<NodeId> target) implements RaftInput {}
 
   /**
    * Make {@code voters} the members, or end the group if there are none. Answered at once by {@link
@@ -266,16 +128,6 @@ public sealed interface RaftInput {
       voters = List.copyOf(voters);
       from = List.copyOf(from);
     }
-
-    /** Makes a change that starts from any members. */
-    public ChangeMembers(long id, List<NodeId> voters, Optional<NodeId> renewed) {
-      this(id, voters, renewed, List.of());
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onChangeMembers(this);
-    }
   }
 
   /**
@@ -284,53 +136,28 @@ public sealed interface RaftInput {
    * the new group do not hear each other. Answered like {@link ChangeMembers}. Others can become
    * members when a snapshot has replaced the entries of the old group, so that they never get them.
    */
-  record GoOnAlone(long id) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onGoOnAlone(this);
-    }
-  }
+  record GoOnAlone(long id) implements RaftInput {}
 
   /**
    * This node and {@code node} support each other from now on, until {@link PeerUnreachable} is
    * given ({@link io.troupe.protocols.support}).
    */
-  record PeerReachable(NodeId node) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onPeerReachable(this);
-    }
-  }
+  record PeerReachable(NodeId node) implements RaftInput {}
 
   /**
    * The connection to {@code node} was reset, or the two nodes do not support each other any more.
    * This is a hint: {@code node} may live.
    */
-  record PeerUnreachable(NodeId node) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onPeerUnreachable(this);
-    }
-  }
+  record PeerUnreachable(NodeId node) implements RaftInput {}
 
   /** The {@link CopyPermit} has room again for the follower on {@code node}. */
-  record CopyPermitted(NodeId node) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onCopyPermitted(this);
-    }
-  }
+  record CopyPermitted(NodeId node) implements RaftInput {}
 
   /**
    * A client's request that was forwarded to the leader has had no answer for two election
    * timeouts. A follower at rest, which expects no heartbeats, then suspects its leader.
    */
-  record RequestUnanswered() implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onRequestUnanswered(this);
-    }
-  }
+  record RequestUnanswered() implements RaftInput {}
 
   /**
    * {@code node} refused a client's request that was forwarded to it. If it is this follower's
@@ -338,10 +165,5 @@ public sealed interface RaftInput {
    *
    * @param leader the node that leads according to {@code node}
    */
-  record RequestRefused(NodeId node, Optional<NodeId> leader) implements RaftInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onRequestRefused(this);
-    }
-  }
+  record RequestRefused(NodeId node, Optional<NodeId> leader) implements RaftInput {}
 }

@@ -53,7 +53,7 @@ public final class RaftLog {
 
   /** Returns the position of the last entry. */
   public LogPosition last() {
-    return frames.isEmpty() ? archivedTo() : frames.get(frames.size() - 1).last();
+    return frames.isEmpty() ? archivedTo() : frames.getLast().last();
   }
 
   /** Returns the position before the first of {@link #frames}. */

@@ -20,51 +20,12 @@ public sealed interface RaftMessage {
     return false;
   }
 
-  /** Calls the one matching method of {@code handler}. */
-  <R> R accept(Handler<R> handler);
-
-  /**
-   * Has one method for each message, so a new message breaks every role until the role decides what
-   * to do with it.
-   */
-  interface Handler<R> {
-    R onRequestPreVote(RequestPreVote message);
-
-    R onPreVoteReply(PreVoteReply message);
-
-    R onRequestVote(RequestVote message);
-
-    R onVoteReply(VoteReply message);
-
-    R onAppendEntries(AppendEntries message);
-
-    R onAppendAccepted(AppendAccepted message);
-
-    R onAppendRejected(AppendRejected message);
-
-    R onInstallSnapshot(InstallSnapshot message);
-
-    R onSnapshotChunkAccepted(SnapshotChunkAccepted message);
-
-    R onTimeoutNow(TimeoutNow message);
-
-    /** Throws unless overridden. No role gets this message: the replica takes it itself. */
-    default R onKeepLog(KeepLog message) {
-      throw new UnsupportedOperationException(getClass().getName() + " takes no " + message);
-    }
-  }
-
   /**
    * Would you vote for me in {@code term + 1}? Changes nothing at either side (diss. §9.6).
    *
    * @param last the end of the sender's log
    */
-  record RequestPreVote(long term, LogPosition last) implements RaftMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onRequestPreVote(this);
-    }
-  }
+  record RequestPreVote(long term, LogPosition last) implements RaftMessage {}
 
   /**
    * Answers {@link RequestPreVote}.
@@ -76,11 +37,6 @@ public sealed interface RaftMessage {
     public boolean isAnswer() {
       return true;
     }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onPreVoteReply(this);
-    }
   }
 
   /**
@@ -91,31 +47,17 @@ public sealed interface RaftMessage {
    * @param transfer whether the leader itself asked for this election (diss. §3.10), so that a
    *     voter does not hold back for the sake of a live leader
    */
-  record RequestVote(long term, LogPosition last, boolean transfer) implements RaftMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onRequestVote(this);
-    }
-  }
+  record RequestVote(long term, LogPosition last, boolean transfer) implements RaftMessage {}
 
   /**
    * Answers {@link RequestVote}; a granted vote ({@code voteGranted}, Figure 2) is durable before
    * it leaves.
    */
   record VoteReply(long term, boolean granted, long promisedNanos) implements RaftMessage {
-    /** Makes one of a voter that no other leader relies on. */
-    public VoteReply(long term, boolean granted) {
-      this(term, granted, 0);
-    }
 
     @Override
     public boolean isAnswer() {
       return true;
-    }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onVoteReply(this);
     }
   }
 
@@ -133,10 +75,6 @@ public sealed interface RaftMessage {
   record AppendEntries(
       long term, LogPosition prev, List<Frame> frames, long commit, long round, boolean rest)
       implements RaftMessage {
-    /** Makes one of a leader that is not at rest. */
-    public AppendEntries(long term, LogPosition prev, List<Frame> frames, long commit, long round) {
-      this(term, prev, frames, commit, round, false);
-    }
 
     public AppendEntries {
       frames = List.copyOf(frames);
@@ -162,12 +100,7 @@ public sealed interface RaftMessage {
 
     /** Returns the index of the last entry that this message speaks of. */
     public long lastIndex() {
-      return frames.isEmpty() ? prev.index() : frames.get(frames.size() - 1).lastIndex();
-    }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onAppendEntries(this);
+      return frames.isEmpty() ? prev.index() : frames.getLast().lastIndex();
     }
   }
 
@@ -177,19 +110,10 @@ public sealed interface RaftMessage {
    * @param round the round of the request answered
    */
   record AppendAccepted(long term, long round, long match, long support) implements RaftMessage {
-    /** Makes one of a follower on which no lease can stand. */
-    public AppendAccepted(long term, long round, long match) {
-      this(term, round, match, 0);
-    }
 
     @Override
     public boolean isAnswer() {
       return true;
-    }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onAppendAccepted(this);
     }
   }
 
@@ -223,11 +147,6 @@ public sealed interface RaftMessage {
     public boolean isAnswer() {
       return true;
     }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onAppendRejected(this);
-    }
   }
 
   /**
@@ -251,16 +170,6 @@ public sealed interface RaftMessage {
     public LogPosition position() {
       return file.position();
     }
-
-    /** Returns whether this chunk ends the file. */
-    public boolean last() {
-      return offset + chunk.size() == file.lengthBytes();
-    }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onInstallSnapshot(this);
-    }
   }
 
   /**
@@ -274,20 +183,10 @@ public sealed interface RaftMessage {
     public boolean isAnswer() {
       return true;
     }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onSnapshotChunkAccepted(this);
-    }
   }
 
   /** The leader hands over, and the receiver must start an election at once (diss. §3.10). */
-  record TimeoutNow(long term) implements RaftMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onTimeoutNow(this);
-    }
-  }
+  record TimeoutNow(long term) implements RaftMessage {}
 
   /**
    * Members need the log behind {@code index}, and none needs more. The receiver keeps it, as it
@@ -295,10 +194,5 @@ public sealed interface RaftMessage {
    *
    * @param index is committed, and ends a frame
    */
-  record KeepLog(long term, long index) implements RaftMessage {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onKeepLog(this);
-    }
-  }
+  record KeepLog(long term, long index) implements RaftMessage {}
 }

@@ -45,18 +45,6 @@ public final class RaftReplica {
   private RaftRole role;
   private Output.RoleChanged announced;
 
-  /** Creates a replica that never waits for a {@link CatchUpPermit}. */
-  public RaftReplica(
-      RaftSettings settings,
-      NodeId self,
-      Members configured,
-      boolean mayBegin,
-      PersistentState state,
-      RandomGenerator random,
-      Promises promises) {
-    this(settings, self, configured, mayBegin, state, random, promises, CatchUpPermit.ALWAYS);
-  }
-
   /**
    * Creates a replica as its journal left it.
    *
@@ -181,7 +169,7 @@ public final class RaftReplica {
 
   /** Takes one input; returns what the shell must do, in order. */
   public List<Output> on(RaftInput input, long nowNanos) {
-    input.accept(new Inputs(nowNanos));
+    take(input, nowNanos);
     Output.RoleChanged now = announcement();
     boolean changed =
         now.role() != announced.role()
@@ -336,272 +324,259 @@ public final class RaftReplica {
     return new Output.RoleChanged(role(), context.term(), leader(), context.why());
   }
 
-  private final class Inputs implements RaftInput.Handler {
-    private final long nowNanos;
-
-    private Inputs(long nowNanos) {
-      this.nowNanos = nowNanos;
+  private void take(RaftInput input, long nowNanos) {
+    switch (input) {
+      case RaftInput.Received received -> onReceived(received, nowNanos);
+      case RaftInput.Persisted persisted -> onPersisted(persisted, nowNanos);
+      case RaftInput.Propose proposal -> onPropose(proposal, nowNanos);
+      case RaftInput.Read read -> onRead(read, nowNanos);
+      case RaftInput.Tick _ -> onTick(nowNanos);
+      case RaftInput.SnapshotTaken taken -> onSnapshotTaken(taken, nowNanos);
+      case RaftInput.SnapshotFailed _ -> context.compaction.snapshotFailed(nowNanos);
+      case RaftInput.ShortenLog shorten ->
+          context.compaction.shortenLog(shorten.keptBytes(), needs(nowNanos));
+      case RaftInput.LimitLog limit -> context.compaction.limit(limit, needs(nowNanos));
+      case RaftInput.SnapshotBeingRead _ -> onSnapshotBeingRead(nowNanos);
+      case RaftInput.SnapshotChunkStored stored -> onSnapshotChunkStored(stored, nowNanos);
+      case RaftInput.SnapshotUnavailable unavailable ->
+          onSnapshotUnavailable(unavailable, nowNanos);
+      case RaftInput.TransferLeadership transfer -> onTransferLeadership(transfer, nowNanos);
+      case RaftInput.LeadFirst _ -> onLeadFirst(nowNanos);
+      case RaftInput.ChangeMembers change -> onChangeMembers(change, nowNanos);
+      case RaftInput.GoOnAlone alone -> onGoOnAlone(alone, nowNanos);
+      case RaftInput.PeerReachable peer -> onPeerReachable(peer, nowNanos);
+      case RaftInput.PeerUnreachable peer -> onPeerUnreachable(peer, nowNanos);
+      case RaftInput.CopyPermitted permitted -> onCopyPermitted(permitted, nowNanos);
+      case RaftInput.RequestUnanswered _ -> onRequestUnanswered(nowNanos);
+      case RaftInput.RequestRefused refused -> onRequestRefused(refused, nowNanos);
     }
+  }
 
-    private void become(RaftRole next) {
-      if (next != role && role instanceof Leader leader) {
-        leader.resign(nowNanos);
-      }
-      role = next;
+  private void become(RaftRole next, long nowNanos) {
+    if (next != role && role instanceof Leader leader) {
+      leader.resign(nowNanos);
     }
+    role = next;
+  }
 
-    @Override
-    public void onTick(RaftInput.Tick input) {
-      become(role.onTick(nowNanos));
-      boolean keptMore = context.compaction.keepsMoreThanUsual();
-      if (context.compaction.hasUnwantedFrames()) {
-        context.compaction.dropUnwantedFrames(needs());
-      }
-      if (context.compaction.keepsMoreThanUsual()) {
-        context.compaction.dropUnneededFrames(needs());
-      }
-      if (keptMore && !context.compaction.keepsMoreThanUsual()) {
-        tellFollowers();
-      }
+  private void onTick(long nowNanos) {
+    become(role.onTick(nowNanos), nowNanos);
+    boolean keptMore = context.compaction.keepsMoreThanUsual();
+    if (context.compaction.hasUnwantedFrames()) {
+      context.compaction.dropUnwantedFrames(needs(nowNanos));
     }
+    if (context.compaction.keepsMoreThanUsual()) {
+      context.compaction.dropUnneededFrames(needs(nowNanos));
+    }
+    if (keptMore && !context.compaction.keepsMoreThanUsual()) {
+      tellFollowers(nowNanos);
+    }
+  }
 
-    @Override
-    public void onReceived(RaftInput.Received input) {
-      NodeId from = input.from();
-      RaftHeader header = input.header();
-      if (!isHeard(input) || header.incarnation() < incarnations.getOrDefault(from, 0L)) {
+  private void onReceived(RaftInput.Received input, long nowNanos) {
+    NodeId from = input.from();
+    RaftHeader header = input.header();
+    if (!isHeard(input) || header.incarnation() < incarnations.getOrDefault(from, 0L)) {
+      return;
+    }
+    if (!context.membership.isOfThisGroup(input)) {
+      if (context.membership.isNewsOfOtherGroup(from, input.message().term() < context.term())) {
+        context.outbox.emit(new Output.OtherGroup(from));
+      }
+      return;
+    }
+    incarnations.put(from, header.incarnation());
+    RaftMessage message = input.message();
+    if (message instanceof RaftMessage.KeepLog advice) {
+      if (advice.term() == context.term()) {
+        context.compaction.keepFrom(advice.index());
+      }
+      return;
+    }
+    if (message.term() > context.term() && !(message instanceof RequestPreVote)) {
+      if (message instanceof RequestVote request && holdsBack(from, request, nowNanos)) {
         return;
       }
-      if (!context.membership.isOfThisGroup(input)) {
-        if (context.membership.isNewsOfOtherGroup(from, input.message().term() < context.term())) {
-          context.outbox.emit(new Output.OtherGroup(from));
-        }
-        return;
+      adopt(message.term(), from, nowNanos);
+    }
+    become(role.onMessage(from, header, message, nowNanos), nowNanos);
+  }
+
+  /**
+   * Returns whether a message counts. A replica may lag behind a change of members, so it follows
+   * leaders and answers candidates that it does not know (diss. §4.1). The answers of strangers
+   * mean nothing, nor do the votes of a member that has another log than it had.
+   */
+  private boolean isHeard(RaftInput.Received input) {
+    NodeId from = input.from();
+    if (from.equals(context.self) || !input.message().isAnswer()) {
+      return !from.equals(context.self);
+    }
+    long log = context.membership.members().logOf(from);
+    boolean isVote =
+        input.message() instanceof PreVoteReply || input.message() instanceof VoteReply;
+    return (!isVote || log == 0 || log == input.header().log())
+        && (context.membership.peers().contains(from)
+            || (role instanceof Leader leader && leader.feeds(from)));
+  }
+
+  /**
+   * Returns whether to ignore a request for a vote, so that a live leader is not deposed for a node
+   * that cannot hear it (leader stickiness, diss. §4.2.3). One that stands itself does not lead any
+   * more.
+   */
+  private boolean holdsBack(NodeId from, RequestVote request, long nowNanos) {
+    return !request.transfer()
+        && role.hearsLeader(nowNanos)
+        && !role.leader().equals(Optional.of(from));
+  }
+
+  private void adopt(long term, NodeId from, long nowNanos) {
+    context.because(from + " has a higher term");
+    context.persist(new TermStarted(term));
+    become(Follower.withoutLeader(context, nowNanos), nowNanos);
+  }
+
+  private void onPersisted(RaftInput.Persisted input, long nowNanos) {
+    context.persisted(input.write());
+    become(role.onDurable(nowNanos), nowNanos);
+  }
+
+  private void onPropose(RaftInput.Propose input, long nowNanos) {
+    if (role instanceof Leader leader) {
+      leader.propose(input, nowNanos);
+    } else {
+      context.outbox.emit(new Output.ProposalRefused(input.id(), new NotLeader(role.leader())));
+    }
+  }
+
+  private void onRead(RaftInput.Read input, long nowNanos) {
+    if (role instanceof Leader leader) {
+      leader.read(input, nowNanos);
+    } else {
+      context.outbox.emit(
+          new Output.ReadRefused(List.of(input.id()), new NotLeader(role.leader())));
+    }
+  }
+
+  private void onSnapshotTaken(RaftInput.SnapshotTaken input, long nowNanos) {
+    context.compaction.snapshotTaken(input, needs(nowNanos));
+    tellFollowers(nowNanos);
+  }
+
+  private List<LogNeed> needs(long nowNanos) {
+    return role instanceof Leader leader
+        ? leader.needs(nowNanos)
+        : List.of(new LogNeed(context.compaction.heldByAll(), false));
+  }
+
+  private void tellFollowers(long nowNanos) {
+    if (role instanceof Leader) {
+      context.compaction.tellFollowers(needs(nowNanos));
+    }
+  }
+
+  private void onSnapshotBeingRead(long nowNanos) {
+    if (role instanceof Leader leader) {
+      leader.onSnapshotBeingRead(nowNanos);
+    }
+  }
+
+  private void onSnapshotChunkStored(RaftInput.SnapshotChunkStored input, long nowNanos) {
+    boolean replacesLostState =
+        input.complete() && context.lacksState && context.needsSnapshot(input.file().position());
+    if (replacesLostState && !(role instanceof Follower)) {
+      // It stands or leads only to pass on its log. The snapshot may be the last state there is.
+      context.because("it has got a state again");
+      become(Follower.withoutLeader(context, nowNanos), nowNanos);
+    }
+    if (role instanceof Follower follower) {
+      follower.onSnapshotChunkStored(input);
+    }
+  }
+
+  private void onSnapshotUnavailable(RaftInput.SnapshotUnavailable input, long nowNanos) {
+    if (role instanceof Leader leader) {
+      leader.onSnapshotUnavailable(input.to(), input.position(), nowNanos);
+    }
+  }
+
+  private void onTransferLeadership(RaftInput.TransferLeadership input, long nowNanos) {
+    if (role instanceof Leader leader) {
+      leader.releaseLease();
+      leader.transferLeadership(input.target(), nowNanos);
+    }
+  }
+
+  private void onLeadFirst(long nowNanos) {
+    if (role instanceof Follower follower && context.term() == 0) {
+      follower.standAt(nowNanos);
+    }
+  }
+
+  private void onChangeMembers(RaftInput.ChangeMembers input, long nowNanos) {
+    if (role instanceof Leader leader) {
+      leader.changeMembers(input, nowNanos);
+    } else {
+      context.outbox.emit(new Output.ProposalRefused(input.id(), new NotLeader(role.leader())));
+    }
+  }
+
+  private void onGoOnAlone(RaftInput.GoOnAlone input, long nowNanos) {
+    boolean isEmpty = context.log().last().index() == 0 || context.lacksState;
+    if (isEmpty || role instanceof Leader || role.hearsLeader(nowNanos)) {
+      String why = isEmpty ? "this node has no data of the group" : "the group has a leader";
+      if (context.lacksState) {
+        why =
+            "this node's state of the group is damaged or lost. Repeating this does not help:"
+                + " start a node that has the state, or restore a backup";
       }
-      incarnations.put(from, header.incarnation());
-      RaftMessage message = input.message();
-      if (message instanceof RaftMessage.KeepLog advice) {
-        if (advice.term() == context.term()) {
-          context.compaction.keepFrom(advice.index());
-        }
-        return;
-      }
-      if (message.term() > context.term() && !(message instanceof RequestPreVote)) {
-        if (message instanceof RequestVote request && holdsBack(from, request)) {
-          return;
-        }
-        adopt(message.term(), from);
-      }
-      become(role.onMessage(from, header, message, nowNanos));
+      context.outbox.emit(new Output.ProposalRefused(input.id(), new NoSuchChange(why)));
+      return;
     }
+    context.because("the operator says that the other members are lost");
+    context.persist(new TermStarted(context.term() + TERMS_OF_LOST_MEMBERS));
+    long index = context.log().last().index() + 1;
+    context.outbox.emit(new Output.ProposalAppended(input.id(), context.term(), index));
+    Members alone = Members.alone(context.newGroup(), context.self, context.state.logName());
+    context.persist(new FrameAppended(Frame.members(context.term(), index, alone.encode())));
+    become(Follower.withoutLeader(context, nowNanos), nowNanos);
+  }
 
-    /**
-     * Returns whether a message counts. A replica may lag behind a change of members, so it follows
-     * leaders and answers candidates that it does not know (diss. §4.1). The answers of strangers
-     * mean nothing, nor do the votes of a member that has another log than it had.
-     */
-    private boolean isHeard(RaftInput.Received input) {
-      NodeId from = input.from();
-      if (from.equals(context.self) || !input.message().isAnswer()) {
-        return !from.equals(context.self);
-      }
-      long log = context.membership.members().logOf(from);
-      boolean isVote =
-          input.message() instanceof PreVoteReply || input.message() instanceof VoteReply;
-      return (!isVote || log == 0 || log == input.header().log())
-          && (context.membership.peers().contains(from)
-              || (role instanceof Leader leader && leader.feeds(from)));
+  private void onPeerReachable(RaftInput.PeerReachable input, long nowNanos) {
+    context.timesAsked = 0;
+    if (role instanceof Leader leader && leader.feeds(input.node())) {
+      leader.wake(nowNanos);
+    } else if (role instanceof Candidate candidate) {
+      candidate.onPeerReachable(nowNanos);
     }
+    // Only now: the rest that it had agreed to before it was lost says nothing any more.
+    context.reachable.add(input.node());
+  }
 
-    /**
-     * Returns whether to ignore a request for a vote, so that a live leader is not deposed for a
-     * node that cannot hear it (leader stickiness, diss. §4.2.3). One that stands itself does not
-     * lead any more.
-     */
-    private boolean holdsBack(NodeId from, RequestVote request) {
-      return !request.transfer()
-          && role.hearsLeader(nowNanos)
-          && !role.leader().equals(Optional.of(from));
+  private void onCopyPermitted(RaftInput.CopyPermitted input, long nowNanos) {
+    if (role instanceof Leader leader) {
+      leader.onCopyPermitted(input.node(), nowNanos);
     }
+  }
 
-    private void adopt(long term, NodeId from) {
-      context.because(from + " has a higher term");
-      context.persist(new TermStarted(term));
-      become(Follower.withoutLeader(context, nowNanos));
+  private void onRequestUnanswered(long nowNanos) {
+    if (role instanceof Follower follower && follower.isResting()) {
+      follower.suspectLeader(nowNanos);
     }
+  }
 
-    @Override
-    public void onPersisted(RaftInput.Persisted input) {
-      context.persisted(input.write());
-      become(role.onDurable(nowNanos));
+  private void onRequestRefused(RaftInput.RequestRefused input, long nowNanos) {
+    Optional<NodeId> asked = Optional.of(input.node());
+    if (role instanceof Follower follower
+        && follower.leader().equals(asked)
+        && !input.leader().equals(asked)) {
+      follower.suspectLeader(nowNanos);
     }
+  }
 
-    @Override
-    public void onPropose(RaftInput.Propose input) {
-      if (role instanceof Leader leader) {
-        leader.propose(input, nowNanos);
-      } else {
-        context.outbox.emit(new Output.ProposalRefused(input.id(), new NotLeader(role.leader())));
-      }
-    }
-
-    @Override
-    public void onRead(RaftInput.Read input) {
-      if (role instanceof Leader leader) {
-        leader.read(input, nowNanos);
-      } else {
-        context.outbox.emit(
-            new Output.ReadRefused(List.of(input.id()), new NotLeader(role.leader())));
-      }
-    }
-
-    @Override
-    public void onSnapshotTaken(RaftInput.SnapshotTaken input) {
-      context.compaction.snapshotTaken(input, needs());
-      tellFollowers();
-    }
-
-    @Override
-    public void onShortenLog(RaftInput.ShortenLog input) {
-      context.compaction.shortenLog(input.keptBytes(), needs());
-    }
-
-    @Override
-    public void onLimitLog(RaftInput.LimitLog input) {
-      context.compaction.limit(input, needs());
-    }
-
-    private List<LogNeed> needs() {
-      return role instanceof Leader leader
-          ? leader.needs(nowNanos)
-          : List.of(new LogNeed(context.compaction.heldByAll(), false));
-    }
-
-    private void tellFollowers() {
-      if (role instanceof Leader) {
-        context.compaction.tellFollowers(needs());
-      }
-    }
-
-    @Override
-    public void onSnapshotBeingRead(RaftInput.SnapshotBeingRead input) {
-      if (role instanceof Leader leader) {
-        leader.onSnapshotBeingRead(nowNanos);
-      }
-    }
-
-    @Override
-    public void onSnapshotFailed(RaftInput.SnapshotFailed input) {
-      context.compaction.snapshotFailed(nowNanos);
-    }
-
-    @Override
-    public void onSnapshotChunkStored(RaftInput.SnapshotChunkStored input) {
-      boolean replacesLostState =
-          input.complete() && context.lacksState && context.needsSnapshot(input.file().position());
-      if (replacesLostState && !(role instanceof Follower)) {
-        // It stands or leads only to pass on its log. The snapshot may be the last state there is.
-        context.because("it has got a state again");
-        become(Follower.withoutLeader(context, nowNanos));
-      }
-      if (role instanceof Follower follower) {
-        follower.onSnapshotChunkStored(input);
-      }
-    }
-
-    @Override
-    public void onSnapshotUnavailable(RaftInput.SnapshotUnavailable input) {
-      if (role instanceof Leader leader) {
-        leader.onSnapshotUnavailable(input.to(), input.position(), nowNanos);
-      }
-    }
-
-    @Override
-    public void onTransferLeadership(RaftInput.TransferLeadership input) {
-      if (role instanceof Leader leader) {
-        leader.releaseLease();
-        leader.transferLeadership(input.target(), nowNanos);
-      }
-    }
-
-    @Override
-    public void onLeadFirst(RaftInput.LeadFirst input) {
-      if (role instanceof Follower follower && context.term() == 0) {
-        follower.standAt(nowNanos);
-      }
-    }
-
-    @Override
-    public void onChangeMembers(RaftInput.ChangeMembers input) {
-      if (role instanceof Leader leader) {
-        leader.changeMembers(input, nowNanos);
-      } else {
-        context.outbox.emit(new Output.ProposalRefused(input.id(), new NotLeader(role.leader())));
-      }
-    }
-
-    @Override
-    public void onGoOnAlone(RaftInput.GoOnAlone input) {
-      boolean isEmpty = context.log().last().index() == 0 || context.lacksState;
-      if (isEmpty || role instanceof Leader || role.hearsLeader(nowNanos)) {
-        String why = isEmpty ? "this node has no data of the group" : "the group has a leader";
-        if (context.lacksState) {
-          why =
-              "this node's state of the group is damaged or lost. Repeating this does not help:"
-                  + " start a node that has the state, or restore a backup";
-        }
-        context.outbox.emit(new Output.ProposalRefused(input.id(), new NoSuchChange(why)));
-        return;
-      }
-      context.because("the operator says that the other members are lost");
-      context.persist(new TermStarted(context.term() + TERMS_OF_LOST_MEMBERS));
-      long index = context.log().last().index() + 1;
-      context.outbox.emit(new Output.ProposalAppended(input.id(), context.term(), index));
-      Members alone = Members.alone(context.newGroup(), context.self, context.state.logName());
-      context.persist(new FrameAppended(Frame.members(context.term(), index, alone.encode())));
-      become(Follower.withoutLeader(context, nowNanos));
-    }
-
-    @Override
-    public void onPeerReachable(RaftInput.PeerReachable input) {
-      context.timesAsked = 0;
-      if (role instanceof Leader leader && leader.feeds(input.node())) {
-        leader.wake(nowNanos);
-      } else if (role instanceof Candidate candidate) {
-        candidate.onPeerReachable(nowNanos);
-      }
-      // Only now: the rest that it had agreed to before it was lost says nothing any more.
-      context.reachable.add(input.node());
-    }
-
-    @Override
-    public void onCopyPermitted(RaftInput.CopyPermitted input) {
-      if (role instanceof Leader leader) {
-        leader.onCopyPermitted(input.node(), nowNanos);
-      }
-    }
-
-    @Override
-    public void onRequestUnanswered(RaftInput.RequestUnanswered input) {
-      if (role instanceof Follower follower && follower.isResting()) {
-        follower.suspectLeader(nowNanos);
-      }
-    }
-
-    @Override
-    public void onRequestRefused(RaftInput.RequestRefused input) {
-      Optional<NodeId> asked = Optional.of(input.node());
-      if (role instanceof Follower follower
-          && follower.leader().equals(asked)
-          && !input.leader().equals(asked)) {
-        follower.suspectLeader(nowNanos);
-      }
-    }
-
-    @Override
-    public void onPeerUnreachable(RaftInput.PeerUnreachable input) {
-      become(role.onPeerUnreachable(input.node(), nowNanos));
-      context.reachable.remove(input.node());
-    }
+  private void onPeerUnreachable(RaftInput.PeerUnreachable input, long nowNanos) {
+    become(role.onPeerUnreachable(input.node(), nowNanos), nowNanos);
+    context.reachable.remove(input.node());
   }
 }

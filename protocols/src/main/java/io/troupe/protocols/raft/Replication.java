@@ -355,17 +355,18 @@ final class Replication {
     }
     peer.matched(reply.match());
     peer.supports(reply.support());
-    if (peer.progress() instanceof Probing probing) {
-      peer.become(new Replicating(Math.max(probing.nextIndex(), peer.matchIndex() + 1)));
-    } else if (peer.progress() instanceof Replicating replicating) {
-      replicating.acknowledged(peer.matchIndex());
-    } else if (peer.matchIndex() >= context.log().start().index()) {
-      peer.become(new Replicating(peer.matchIndex() + 1));
-    } else if (peer.progress() instanceof Snapshotting snapshotting
-        && peer.matchIndex() >= snapshotting.position().index()) {
-      startSnapshot(peer, nowNanos); // what follows the one installed was compacted meanwhile
-    } else if (peer.progress() instanceof Progress.AwaitingTurn && reply.match() == 0) {
-      startSnapshot(peer, context.log().snapshot(), nowNanos);
+    switch (peer.progress()) {
+      case Replicating replicating -> replicating.acknowledged(peer.matchIndex());
+      case Probing probing ->
+          peer.become(new Replicating(Math.max(probing.nextIndex(), peer.matchIndex() + 1)));
+      case Snapshotting _, Progress.AwaitingTurn _
+          when peer.matchIndex() >= context.log().start().index() ->
+          peer.become(new Replicating(peer.matchIndex() + 1));
+      case Snapshotting snapshotting when peer.matchIndex() >= snapshotting.position().index() ->
+          startSnapshot(peer, nowNanos); // what follows the one installed was compacted meanwhile
+      case Progress.AwaitingTurn _ when reply.match() == 0 ->
+          startSnapshot(peer, context.log().snapshot(), nowNanos);
+      case Snapshotting _, Progress.AwaitingTurn _ -> {}
     }
     feed(peer, nowNanos);
   }
@@ -511,20 +512,24 @@ final class Replication {
 
   /** Sends one follower what it may take now. */
   void feed(Peer peer, long nowNanos) {
-    if (peer.progress() instanceof Probing probing && !probing.waiting()) {
-      if (isCompacted(probing.nextIndex())) {
-        startSnapshot(peer, nowNanos);
-      } else {
-        peer.become(new Probing(probing.nextIndex(), true));
-        List<Frame> probe = permittedFrames(peer, probing.nextIndex(), 1);
-        send(peer, context.log().before(probing.nextIndex()), probe, nowNanos);
+    switch (peer.progress()) {
+      case Probing probing when !probing.waiting() -> {
+        if (isCompacted(probing.nextIndex())) {
+          startSnapshot(peer, nowNanos);
+        } else {
+          peer.become(new Probing(probing.nextIndex(), true));
+          List<Frame> probe = permittedFrames(peer, probing.nextIndex(), 1);
+          send(peer, context.log().before(probing.nextIndex()), probe, nowNanos);
+        }
       }
-    } else if (peer.progress() instanceof Replicating replicating) {
-      if (isCompacted(replicating.nextIndex())) {
-        startSnapshot(peer, nowNanos);
-      } else {
-        fillWindow(peer, replicating, nowNanos);
+      case Replicating replicating -> {
+        if (isCompacted(replicating.nextIndex())) {
+          startSnapshot(peer, nowNanos);
+        } else {
+          fillWindow(peer, replicating, nowNanos);
+        }
       }
+      case Probing _, Snapshotting _, Progress.AwaitingTurn _ -> {}
     }
   }
 

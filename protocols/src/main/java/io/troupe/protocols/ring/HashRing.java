@@ -21,8 +21,7 @@ import java.util.stream.IntStream;
  * <p>Immutable, 12 bytes for each virtual node and 4 to 8 for an index of them. {@link #ownerOf}
  * allocates nothing and takes constant time on average.
  */
-@SuppressWarnings("deprecation") // Placement is the former name of PlacementRule.
-public final class HashRing implements PlacementRule, Placement {
+public final class HashRing implements PlacementRule {
   /**
    * The usual number of virtual nodes. With it the fullest of ten nodes nearly always owns less
    * than 1.17 times its share.
@@ -48,7 +47,7 @@ public final class HashRing implements PlacementRule, Placement {
    * Returns a ring with the default hash function, and with {@link #VIRTUAL_NODES} for each unit of
    * weight.
    */
-  public static HashRing of(Collection<? extends WeightedNode> members) {
+  public static HashRing of(Collection<RingMember> members) {
     return of(TokenHash.MURMUR3_X64_128, members, VIRTUAL_NODES);
   }
 
@@ -59,17 +58,13 @@ public final class HashRing implements PlacementRule, Placement {
    * @param members at least one, each node once
    * @param virtualNodes for each unit of weight, at least 1
    */
-  public static HashRing of(
-      TokenHash hash, Collection<? extends WeightedNode> members, int virtualNodes) {
+  public static HashRing of(TokenHash hash, Collection<RingMember> members, int virtualNodes) {
     return of(hash, members, virtualNodes, (node, i) -> hash.tokenOf(nameOf(node, i)));
   }
 
   /** Returns a ring with given tokens, so that tests can make them collide. */
   static HashRing of(
-      TokenHash hash,
-      Collection<? extends WeightedNode> members,
-      int virtualNodes,
-      VirtualNodeTokens tokens) {
+      TokenHash hash, Collection<RingMember> members, int virtualNodes, VirtualNodeTokens tokens) {
     List<RingMember> sorted = RingMember.sorted(members);
     long count = sorted.stream().mapToLong(RingMember::weight).sum() * virtualNodes;
     if (virtualNodes < 1 || count > PLACES_MAX) {
@@ -131,21 +126,6 @@ public final class HashRing implements PlacementRule, Placement {
     return IntStream.range(0, places.size())
         .mapToObj(place -> new VirtualNode(places.tokenAt(place), memberAt(place).node()))
         .toList();
-  }
-
-  /** Returns the number of virtual nodes. */
-  int places() {
-    return places.size();
-  }
-
-  /** Returns the place that a token belongs to, from 0, clockwise. */
-  int placeOf(long token) {
-    return places.successorOf(token);
-  }
-
-  /** Returns the owner of a place, as an index into {@link #members}. */
-  int memberIndexAt(int place) {
-    return places.ownerAt(place);
   }
 
   private RingMember memberAt(int place) {

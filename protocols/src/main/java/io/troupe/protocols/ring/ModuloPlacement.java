@@ -10,15 +10,14 @@ import java.util.stream.IntStream;
  * node {@code t mod N} and the ones after it. Perfectly balanced, and all but {@code 1/N} of the
  * keys move when a node joins. It knows neither weights nor racks.
  */
-@SuppressWarnings("deprecation") // Placement is the former name of PlacementRule.
-public final class ModuloPlacement implements PlacementRule, Placement {
+public final class ModuloPlacement implements PlacementRule {
   private final List<NodeId> nodes;
 
   private ModuloPlacement(List<NodeId> nodes) {
     this.nodes = nodes;
   }
 
-  public static ModuloPlacement of(Collection<? extends WeightedNode> members) {
+  public static ModuloPlacement of(Collection<RingMember> members) {
     return new ModuloPlacement(RingMember.sorted(members).stream().map(RingMember::node).toList());
   }
 

@@ -63,8 +63,8 @@ public sealed interface Move {
         moves.add(new MoveReplica(shard, leaving.get(i), coming.get(i)));
       }
     }
-    if (!before.isEmpty() && !before.get(0).equals(after.get(0))) {
-      moves.add(new MoveLeader(shard, before.get(0), after.get(0)));
+    if (!before.isEmpty() && !before.getFirst().equals(after.getFirst())) {
+      moves.add(new MoveLeader(shard, before.getFirst(), after.getFirst()));
     }
     return moves;
   }

@@ -15,11 +15,6 @@ public record PlacementReport(List<Finding> findings) {
     findings = List.copyOf(findings);
   }
 
-  /** Returns whether all that was asked for was possible. */
-  public boolean isClean() {
-    return findings.isEmpty();
-  }
-
   @Override
   public String toString() {
     return findings.stream().map(Finding::toString).collect(Collectors.joining("\n"));

@@ -13,7 +13,7 @@ import java.util.List;
  * @param weight its capacity in relation to the other members, 1 to {@link #WEIGHT_MAX}
  * @param rack the rack, zone or other unit with which it fails
  */
-public record RingMember(NodeId node, int weight, Rack rack) implements WeightedNode {
+public record RingMember(NodeId node, int weight, Rack rack) {
   public static final int WEIGHT_MAX = 100;
 
   public RingMember {
@@ -44,24 +44,17 @@ public record RingMember(NodeId node, int weight, Rack rack) implements Weighted
     return new RingMember(node, weight, newRack);
   }
 
-  static RingMember copyOf(WeightedNode member) {
-    return new RingMember(member.node(), member.weight(), member.rack());
-  }
-
   boolean hasNamedRack() {
     return !rack.equals(Rack.UNNAMED);
   }
 
   /** Returns the members by node, so that nothing depends on the order in which they were named. */
-  static List<RingMember> sorted(Collection<? extends WeightedNode> members) {
+  static List<RingMember> sorted(Collection<RingMember> members) {
     if (members.isEmpty()) {
       throw new IllegalArgumentException("at least one member is needed");
     }
     List<RingMember> sorted =
-        members.stream()
-            .map(RingMember::copyOf)
-            .sorted(Comparator.comparing(RingMember::node))
-            .toList();
+        members.stream().sorted(Comparator.comparing(RingMember::node)).toList();
     for (int i = 1; i < sorted.size(); i++) {
       if (sorted.get(i).node().equals(sorted.get(i - 1).node())) {
         throw new IllegalArgumentException("node " + sorted.get(i).node() + " is named twice");

@@ -21,12 +21,4 @@ public record ShardPlan(
   public long copies() {
     return moves.stream().filter(Move::copies).count();
   }
-
-  /**
-   * Returns the plan for a reader: what each node holds before and after, and each row that
-   * changes.
-   */
-  public String diff() {
-    return PlanText.of(this);
-  }
 }

@@ -39,7 +39,7 @@ public record ShardPlanner(KeySpace keys, int replicas) {
   }
 
   /** Returns the first table, of epoch 1. */
-  public ShardPlan first(Collection<? extends WeightedNode> members) {
+  public ShardPlan first(Collection<RingMember> members) {
     HashRing ring = HashRing.of(keys.hash(), members, HashRing.VIRTUAL_NODES);
     int placed = Math.min(replicas, ring.members().size());
     List<List<NodeId>> wished =
@@ -55,7 +55,7 @@ public record ShardPlanner(KeySpace keys, int replicas) {
    * @param members the members from now on; any other node loses all its replicas
    * @throws IllegalArgumentException if {@code current} is of another key space
    */
-  public ShardPlan next(Collection<? extends WeightedNode> members, ShardTable current) {
+  public ShardPlan next(Collection<RingMember> members, ShardTable current) {
     if (!current.keys().equals(keys)) {
       throw new IllegalArgumentException(
           "the key space of a table cannot change from " + current.keys() + " to " + keys);
@@ -64,7 +64,7 @@ public record ShardPlanner(KeySpace keys, int replicas) {
   }
 
   /** Returns the requirements that no plan for these members can meet. */
-  public PlacementReport report(Collection<? extends WeightedNode> members) {
+  public PlacementReport report(Collection<RingMember> members) {
     List<RingMember> sorted = RingMember.sorted(members);
     int placed = Math.min(replicas, sorted.size());
     Racks racks = Racks.of(sorted);

@@ -33,11 +33,6 @@ public record ShardTable(long epoch, KeySpace keys, List<List<NodeId>> replicas)
     }
   }
 
-  /** Returns the key's shard, from 0 to {@code keys.shards() - 1}. */
-  public int shardOf(byte[] key) {
-    return keys.shardOf(key);
-  }
-
   /** Returns the nodes that hold this key, the preferred leader first. */
   public List<NodeId> replicasOf(byte[] key) {
     return replicas.get(keys.shardOf(key));
@@ -45,7 +40,7 @@ public record ShardTable(long epoch, KeySpace keys, List<List<NodeId>> replicas)
 
   /** Returns the preferred leader of this key's shard. */
   public NodeId leaderOf(byte[] key) {
-    return replicasOf(key).get(0);
+    return replicasOf(key).getFirst();
   }
 
   @Override

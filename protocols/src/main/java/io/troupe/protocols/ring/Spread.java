@@ -50,6 +50,6 @@ public record Spread(Map<NodeId, Integer> counts, double maxToShare) {
 
   /** Returns the spread of a table's preferred leaders. */
   public static Spread ofLeaders(Collection<RingMember> members, ShardTable table) {
-    return of(members, table.replicas().stream().map(row -> row.get(0)).toList());
+    return of(members, table.replicas().stream().map(row -> row.getFirst()).toList());
   }
 }

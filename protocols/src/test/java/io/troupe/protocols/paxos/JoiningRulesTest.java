@@ -92,7 +92,7 @@ class JoiningRulesTest {
     of(C).rejoin();
     assertThat(votersOf(C)).containsExactly(C);
 
-    acceptors.put(C, new Joining(C, ALL, old, 5));
+    acceptors.put(C, new Joining(C, ALL, old, old.isMember(), 5));
     letAsk(C, C, A);
 
     assertThat(votersOf(C)).isEmpty();
@@ -139,7 +139,8 @@ class JoiningRulesTest {
   @Test
   void p5_one_that_is_a_quorum_alone_votes_only_when_a_majority_knows_of_the_beginning() {
     List.of(A, B, C)
-        .forEach(node -> acceptors.put(node, new Joining(node, HEAVY_A, Standing.outside(0), 1)));
+        .forEach(
+            node -> acceptors.put(node, new Joining(node, HEAVY_A, Standing.outside(0), false, 1)));
     letAsk(A, A, B, C);
     letAsk(A, A, B, C);
     letAsk(A, A);
@@ -184,12 +185,13 @@ class JoiningRulesTest {
   @Test
   void nothing_is_taken_over_from_one_that_began_with_other_members() {
     QuorumSystem two = QuorumSystem.majority(List.of(A, B));
-    acceptors.put(B, new Joining(B, QuorumSystem.majority(List.of(B)), Standing.outside(0), 1));
+    acceptors.put(
+        B, new Joining(B, QuorumSystem.majority(List.of(B)), Standing.outside(0), false, 1));
     letAsk(B, B);
     letAsk(B, B);
     assertThat(votersOf(B)).containsExactly(B);
 
-    acceptors.put(A, new Joining(A, two, Standing.outside(0), 2));
+    acceptors.put(A, new Joining(A, two, Standing.outside(0), false, 2));
     letAsk(A, A, B);
 
     assertThat(of(A).ballot()).isEqualTo(Ballot.NONE);
@@ -201,7 +203,7 @@ class JoiningRulesTest {
     beginTogether();
     Standing standing = of(A).standing();
 
-    assertThatThrownBy(() -> new Joining(A, QuorumSystem.majority(List.of(A)), standing, 9))
+    assertThatThrownBy(() -> new Joining(A, QuorumSystem.majority(List.of(A)), standing, true, 9))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("[a] are configured, but the journal of a has the members [a, b, c]");
   }
@@ -221,11 +223,12 @@ class JoiningRulesTest {
 
   /** Starts an acceptor that remembers nothing. */
   private void start(NodeId node, long life) {
-    acceptors.put(node, new Joining(node, ALL, Standing.outside(0), life));
+    acceptors.put(node, new Joining(node, ALL, Standing.outside(0), false, life));
   }
 
   private void restart(NodeId node, long life) {
-    acceptors.put(node, new Joining(node, ALL, of(node).standing(), life));
+    acceptors.put(
+        node, new Joining(node, ALL, of(node).standing(), of(node).standing().isMember(), life));
   }
 
   private void letAsk(NodeId node, NodeId... others) {

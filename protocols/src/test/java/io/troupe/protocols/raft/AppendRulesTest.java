@@ -34,7 +34,7 @@ class AppendRulesTest {
     List<Output> durable = follower.sync();
 
     assertThat(received).containsExactly(persist(2, entry(2, 1)));
-    assertThat(durable).containsExactly(send(B, new AppendAccepted(1, 0, 2)));
+    assertThat(durable).containsExactly(send(B, new AppendAccepted(1, 0, 2, 0)));
   }
 
   @Test
@@ -43,8 +43,8 @@ class AppendRulesTest {
     ReplicaFixture follower = following(log(1));
     follower.receive(B, append(1, at(1, 1), 0, frame(2, 1)));
 
-    assertThat(follower.receive(B, new AppendEntries(1, at(2, 1), List.of(), 0, 7)))
-        .containsExactly(send(B, new AppendAccepted(1, 7, 1)));
+    assertThat(follower.receive(B, new AppendEntries(1, at(2, 1), List.of(), 0, 7, false)))
+        .containsExactly(send(B, new AppendAccepted(1, 7, 1, 0)));
   }
 
   @Test
@@ -80,7 +80,7 @@ class AppendRulesTest {
 
     List<Output> outputs = follower.receive(B, append(1, at(1, 1), 0, frame(2, 1)));
 
-    assertThat(outputs).containsExactly(send(B, new AppendAccepted(1, 0, 2)));
+    assertThat(outputs).containsExactly(send(B, new AppendAccepted(1, 0, 2, 0)));
     assertThat(follower.last()).isEqualTo(at(3, 1));
   }
 
@@ -93,7 +93,7 @@ class AppendRulesTest {
     assertThat(outputs)
         .containsExactly(
             new Output.Apply(List.of(frame(1, 1), frame(2, 1))),
-            send(B, new AppendAccepted(1, 0, 2)));
+            send(B, new AppendAccepted(1, 0, 2, 0)));
   }
 
   @Test
@@ -135,7 +135,7 @@ class AppendRulesTest {
     follower.receive(B, append(1, at(1, 1), 0, frame(2, 1)));
     follower.receive(C, append(2, at(1, 1), 0, frame(2, 2)));
 
-    assertThat(follower.sync()).containsExactly(send(C, new AppendAccepted(2, 0, 2)));
+    assertThat(follower.sync()).containsExactly(send(C, new AppendAccepted(2, 0, 2, 0)));
   }
 
   @Test
@@ -146,17 +146,18 @@ class AppendRulesTest {
     follower.receive(C, append(2, at(1, 1), 0, frame(2, 2)));
     follower.persisted(written);
 
-    follower.receive(C, new AppendEntries(2, at(2, 2), List.of(), 0, 1));
+    follower.receive(C, new AppendEntries(2, at(2, 2), List.of(), 0, 1, false));
 
     assertThat(follower.sync())
         .containsExactly(
-            send(C, new AppendAccepted(2, 0, 2)), send(C, new AppendAccepted(2, 1, 1)));
+            send(C, new AppendAccepted(2, 0, 2, 0)), send(C, new AppendAccepted(2, 1, 1, 0)));
   }
 
   /** A follower of b, in the last term of {@code journal}. */
   private static ReplicaFixture following(LogEvent... journal) {
     ReplicaFixture follower = ReplicaFixture.follower(journal);
-    follower.receive(B, new AppendEntries(follower.term(), LogPosition.ORIGIN, List.of(), 0, 0));
+    follower.receive(
+        B, new AppendEntries(follower.term(), LogPosition.ORIGIN, List.of(), 0, 0, false));
     return follower;
   }
 }

@@ -64,7 +64,7 @@ class BackPressureRulesTest {
     commit(leader, 4);
 
     List<Output> refused = leader.propose(5, "x");
-    leader.on(new RaftInput.SnapshotTaken(at(4, 1)));
+    leader.on(new RaftInput.SnapshotTaken(at(4, 1), 0));
     List<Output> taken = leader.propose(6, "x");
 
     assertThat(refused).containsExactly(new ProposalRefused(5, new Overloaded("133 bytes of log")));
@@ -114,6 +114,6 @@ class BackPressureRulesTest {
   private static List<Output> commit(ReplicaFixture leader, long index) {
     leader.propose(index, "x");
     leader.sync();
-    return leader.receive(B, new AppendAccepted(leader.term(), 0, index));
+    return leader.receive(B, new AppendAccepted(leader.term(), 0, index, 0));
   }
 }

@@ -48,7 +48,7 @@ class ElectionRulesTest {
   void a_quorum_of_votes_makes_a_leader_that_opens_its_term_with_a_no_op() {
     ReplicaFixture candidate = ReplicaFixture.candidate(log(1, 1));
 
-    List<Output> outputs = candidate.receive(C, new VoteReply(2, true));
+    List<Output> outputs = candidate.receive(C, new VoteReply(2, true, 0));
 
     AppendEntries first = append(2, at(2, 1), 0, Frame.noOp(2, 3));
     assertThat(outputs)
@@ -63,8 +63,8 @@ class ElectionRulesTest {
   void the_same_vote_twice_is_one_vote() {
     ReplicaFixture candidate = ReplicaFixture.candidate(log(1));
 
-    candidate.receive(B, new VoteReply(2, false));
-    candidate.receive(B, new VoteReply(2, false));
+    candidate.receive(B, new VoteReply(2, false, 0));
+    candidate.receive(B, new VoteReply(2, false, 0));
 
     assertThat(candidate.replica.role()).isEqualTo(RoleKind.CANDIDATE);
   }
@@ -73,8 +73,8 @@ class ElectionRulesTest {
   void a_candidate_refused_by_a_quorum_waits_as_a_follower() {
     ReplicaFixture candidate = ReplicaFixture.candidate();
 
-    candidate.receive(B, new VoteReply(1, false));
-    candidate.receive(C, new VoteReply(1, false));
+    candidate.receive(B, new VoteReply(1, false, 0));
+    candidate.receive(C, new VoteReply(1, false, 0));
 
     assertThat(candidate.replica.role()).isEqualTo(RoleKind.FOLLOWER);
     assertThat(candidate.term()).isEqualTo(1);
@@ -116,7 +116,7 @@ class ElectionRulesTest {
   @Tag("5.1")
   void a_candidate_asks_those_who_have_not_answered_again_after_a_heartbeat_interval() {
     ReplicaFixture candidate = ReplicaFixture.candidate(log(1));
-    candidate.receive(B, new VoteReply(2, false));
+    candidate.receive(B, new VoteReply(2, false, 0));
 
     assertThat(candidate.tickAfterMs(49)).isEmpty();
     assertThat(candidate.tickAfterMs(1))
@@ -145,7 +145,7 @@ class ElectionRulesTest {
         .containsExactly(
             persist(2, new TermStarted(1), new VoteCast(1, B)),
             leaderless(RoleKind.FOLLOWER, 1, "b has a higher term"));
-    assertThat(durable).containsExactly(send(B, new VoteReply(1, true)));
+    assertThat(durable).containsExactly(send(B, new VoteReply(1, true, 0)));
   }
 
   @Test
@@ -154,9 +154,9 @@ class ElectionRulesTest {
     ReplicaFixture follower = ReplicaFixture.follower(new VoteCast(3, B));
 
     assertThat(follower.receive(C, new RequestVote(3, LogPosition.ORIGIN, false)))
-        .containsExactly(send(C, new VoteReply(3, false)));
+        .containsExactly(send(C, new VoteReply(3, false, 0)));
     assertThat(follower.receive(B, new RequestVote(3, LogPosition.ORIGIN, false)))
-        .containsExactly(send(B, new VoteReply(3, true)));
+        .containsExactly(send(B, new VoteReply(3, true, 0)));
   }
 
   @Test
@@ -210,6 +210,6 @@ class ElectionRulesTest {
   private static boolean votesFor(LogPosition candidates) {
     ReplicaFixture follower = ReplicaFixture.follower(log(1, 1, 2));
     follower.receive(B, new RequestVote(9, candidates, false));
-    return follower.sync().contains(send(B, new VoteReply(9, true)));
+    return follower.sync().contains(send(B, new VoteReply(9, true, 0)));
   }
 }

@@ -43,13 +43,14 @@ class FurtherTrapsTest {
     leader.read(2);
     leader.read(3);
 
-    List<Output> first = leader.receive(B, new AppendAccepted(1, 1, 2));
-    List<Output> second = leader.receive(B, new AppendAccepted(1, 2, 2));
-    List<Output> again = leader.receive(C, new AppendAccepted(1, 2, 2));
+    List<Output> first = leader.receive(B, new AppendAccepted(1, 1, 2, 0));
+    List<Output> second = leader.receive(B, new AppendAccepted(1, 2, 2, 0));
+    List<Output> again = leader.receive(C, new AppendAccepted(1, 2, 2, 0));
 
-    assertThat(leader.only(ReadReady.class, first)).containsExactly(new ReadReady(List.of(1L), 1));
+    assertThat(leader.only(ReadReady.class, first))
+        .containsExactly(new ReadReady(List.of(1L), 1, Long.MIN_VALUE));
     assertThat(leader.only(ReadReady.class, second))
-        .containsExactly(new ReadReady(List.of(2L, 3L), 2));
+        .containsExactly(new ReadReady(List.of(2L, 3L), 2, Long.MIN_VALUE));
     assertThat(leader.only(ReadReady.class, again)).isEmpty();
   }
 
@@ -87,7 +88,7 @@ class FurtherTrapsTest {
       first.propose(id, "x");
       first.sync();
       if (id == 5 || id == 8) {
-        first.on(new RaftInput.SnapshotTaken(at(id - 1, 1)));
+        first.on(new RaftInput.SnapshotTaken(at(id - 1, 1), 0));
         first.sync();
       }
     }
@@ -151,12 +152,12 @@ class FurtherTrapsTest {
     leader.sync();
     leader.accept(B, leader.last().index());
     leader.read(2);
-    List<Output> read = leader.receive(B, new AppendAccepted(leader.term(), 1, 0));
+    List<Output> read = leader.receive(B, new AppendAccepted(leader.term(), 1, 0, 0));
 
     assertThat(leader.term()).isEqualTo(Long.MAX_VALUE - 9);
     assertThat(leader.replica.commitIndex()).isEqualTo(Long.MAX_VALUE - 8);
     assertThat(leader.only(ReadReady.class, read))
-        .containsExactly(new ReadReady(List.of(2L), Long.MAX_VALUE - 8));
+        .containsExactly(new ReadReady(List.of(2L), Long.MAX_VALUE - 8, Long.MIN_VALUE));
   }
 
   @Test

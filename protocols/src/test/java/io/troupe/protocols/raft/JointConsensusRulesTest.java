@@ -31,7 +31,7 @@ class JointConsensusRulesTest {
     replica.tick();
     List.of(B, C, D).forEach(from -> replica.receive(from, new PreVoteReply(1, 2, true)));
     replica.sync();
-    List.of(B, C, D).forEach(from -> replica.receive(from, new VoteReply(2, true)));
+    List.of(B, C, D).forEach(from -> replica.receive(from, new VoteReply(2, true, 0)));
     replica.sync();
   }
 
@@ -43,10 +43,10 @@ class JointConsensusRulesTest {
 
     replica.receive(D, new PreVoteReply(1, 2, true));
     replica.sync();
-    List.of(B, C).forEach(from -> replica.receive(from, new VoteReply(2, true)));
+    List.of(B, C).forEach(from -> replica.receive(from, new VoteReply(2, true, 0)));
     assertThat(replica.replica.role()).isEqualTo(RoleKind.CANDIDATE);
 
-    replica.receive(E, new VoteReply(2, true));
+    replica.receive(E, new VoteReply(2, true, 0));
     assertThat(replica.replica.role()).isEqualTo(RoleKind.LEADER);
   }
 
@@ -68,13 +68,13 @@ class JointConsensusRulesTest {
     replica.accept(D, 2);
     replica.read(7);
 
-    replica.receive(B, new AppendAccepted(2, 1, 2));
-    replica.receive(C, new AppendAccepted(2, 1, 2));
+    replica.receive(B, new AppendAccepted(2, 1, 2, 0));
+    replica.receive(C, new AppendAccepted(2, 1, 2, 0));
     assertThat(replica.all(Output.ReadReady.class)).isEmpty();
 
-    replica.receive(D, new AppendAccepted(2, 1, 2));
+    replica.receive(D, new AppendAccepted(2, 1, 2, 0));
     assertThat(replica.all(Output.ReadReady.class))
-        .containsExactly(new Output.ReadReady(List.of(7L), 2));
+        .containsExactly(new Output.ReadReady(List.of(7L), 2, Long.MIN_VALUE));
   }
 
   @Test

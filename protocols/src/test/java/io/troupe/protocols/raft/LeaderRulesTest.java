@@ -233,6 +233,6 @@ class LeaderRulesTest {
     alone.propose(1, "x");
 
     assertThat(alone.only(Output.Apply.class, alone.sync())).hasSize(1);
-    assertThat(alone.read(2)).containsExactly(new ReadReady(List.of(2L), 2));
+    assertThat(alone.read(2)).containsExactly(new ReadReady(List.of(2L), 2, Long.MIN_VALUE));
   }
 }

@@ -89,7 +89,8 @@ class LeaseRulesTest {
     ReplicaFixture leader = leaderWithLease(new LogEvent[0]);
     leader.read(1);
 
-    leader.on(new RaftInput.ChangeMembers(2, List.of(ReplicaFixture.A, B), Optional.empty()));
+    leader.on(
+        new RaftInput.ChangeMembers(2, List.of(ReplicaFixture.A, B), Optional.empty(), List.of()));
     leader.sync();
     leader.accept(B, leader.last().index());
     leader.tick();
@@ -106,12 +107,13 @@ class LeaseRulesTest {
   void a_second_voter_is_not_renewed_while_somebody_relies_on_a_lease_from_before_the_first() {
     ReplicaFixture leader = leaderWithLease(new LogEvent[0]);
     leader.read(1);
-    leader.on(new RaftInput.ChangeMembers(2, List.of(), Optional.of(C)));
+    leader.on(new RaftInput.ChangeMembers(2, List.of(), Optional.of(C), List.of()));
     leader.sync();
     leader.accept(B, leader.last().index());
     assertThat(leader.replica.commitIndex()).isEqualTo(leader.last().index());
 
-    List<Output> second = leader.on(new RaftInput.ChangeMembers(3, List.of(), Optional.of(B)));
+    List<Output> second =
+        leader.on(new RaftInput.ChangeMembers(3, List.of(), Optional.of(B), List.of()));
 
     assertThat(leader.only(Output.ProposalRefused.class, second)).hasSize(1);
   }
@@ -130,7 +132,7 @@ class LeaseRulesTest {
     leader.pass(SUPPORT_MS);
     leader.tick();
     leader.receive(C, new RaftMessage.PreVoteReply(1, 2, true));
-    leader.winPreVote().receive(C, new VoteReply(2, true));
+    leader.winPreVote().receive(C, new VoteReply(2, true, 0));
     leader.winVote();
     long now = leader.nowNanos();
     for (NodeId node : List.of(B, C)) {
@@ -148,11 +150,11 @@ class LeaseRulesTest {
         .singleElement()
         .matches(ready -> ready.leaseUntilNanos() > now);
     List<NodeId> four = List.of(ReplicaFixture.A, C, d, e);
-    leader.on(new RaftInput.ChangeMembers(2, List.of(), Optional.of(B)));
+    leader.on(new RaftInput.ChangeMembers(2, List.of(), Optional.of(B), List.of()));
     commit.run();
-    leader.on(new RaftInput.ChangeMembers(3, four, Optional.empty()));
+    leader.on(new RaftInput.ChangeMembers(3, four, Optional.empty(), List.of()));
     commit.run();
-    RaftInput renewC = new RaftInput.ChangeMembers(4, List.of(), Optional.of(C));
+    RaftInput renewC = new RaftInput.ChangeMembers(4, List.of(), Optional.of(C), List.of());
 
     leader.on(renewC);
     assertThat(leader.replica.members().voters()).isEqualTo(four);
@@ -250,7 +252,7 @@ class LeaseRulesTest {
     ReplicaFixture voter = ReplicaFixture.withLeases(here, log(1, 1));
     voter.pass(2 * SUPPORT_MS);
     beat(voter.nowNanos());
-    voter.receive(B, new AppendEntries(1, at(2, 1), List.of(), 2, 0));
+    voter.receive(B, new AppendEntries(1, at(2, 1), List.of(), 2, 0, false));
     voter.pass(300);
 
     assertThat(promised(voter, C)).isEqualTo((SUPPORT_MS - 300) * MS);
@@ -283,7 +285,7 @@ class LeaseRulesTest {
     ReplicaFixture leader = leaderWithLease();
     long until = leader.only(Output.ReadReady.class, leader.read(1)).get(0).leaseUntilNanos();
     long next = leader.term() + 1;
-    leader.receive(C, new AppendAccepted(next, 0, 0));
+    leader.receive(C, new AppendAccepted(next, 0, 0, 0));
     leader.pass(50);
 
     long promised = promised(leader, C, new RequestVote(next, leader.last(), false));
@@ -297,7 +299,7 @@ class LeaseRulesTest {
     ReplicaFixture voter = ReplicaFixture.withLeases(here, log(1, 1));
     voter.pass(2 * SUPPORT_MS);
     beat(voter.nowNanos());
-    voter.receive(B, new AppendEntries(2, at(2, 1), List.of(), 2, 0));
+    voter.receive(B, new AppendEntries(2, at(2, 1), List.of(), 2, 0, false));
     voter.sync();
     promised(voter, C, new RequestVote(2, at(2, 1), true));
     voter.pass(400);
@@ -311,7 +313,7 @@ class LeaseRulesTest {
     ReplicaFixture voter = ReplicaFixture.withLeases(here, log(1, 1));
     voter.pass(2 * SUPPORT_MS);
     beat(voter.nowNanos());
-    voter.receive(B, new AppendEntries(1, at(2, 1), List.of(), 2, 0));
+    voter.receive(B, new AppendEntries(1, at(2, 1), List.of(), 2, 0, false));
 
     assertThat(promised(voter, C, new RequestVote(2, at(2, 1), true))).isZero();
   }

@@ -53,9 +53,9 @@ class LogIdentityRulesTest {
     assertThat(candidate.replica.missingToBegin()).containsExactly(C);
     candidate.receive(C, new PreVoteReply(0, 1, true));
     candidate.sync();
-    candidate.receive(B, new VoteReply(1, true));
+    candidate.receive(B, new VoteReply(1, true, 0));
     assertThat(candidate.replica.role()).isEqualTo(RoleKind.CANDIDATE);
-    candidate.receive(C, new VoteReply(1, true));
+    candidate.receive(C, new VoteReply(1, true, 0));
 
     assertThat(candidate.replica.role()).isEqualTo(RoleKind.LEADER);
     assertThat(candidate.replica.members().logs()).containsOnlyKeys(A, B, C);
@@ -87,7 +87,7 @@ class LogIdentityRulesTest {
   @Test
   void what_a_member_with_another_log_acknowledges_or_votes_does_not_count() {
     ReplicaFixture leader = ReplicaFixture.leader();
-    receive(leader, B, GROUP, OTHER, new AppendAccepted(1, 0, 1));
+    receive(leader, B, GROUP, OTHER, new AppendAccepted(1, 0, 1, 0));
     assertThat(leader.replica.commitIndex()).isZero();
 
     ReplicaFixture candidate = member();
@@ -140,7 +140,7 @@ class LogIdentityRulesTest {
   void a_member_whose_disk_was_lost_comes_back_as_a_new_one() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
 
-    leader.on(new ChangeMembers(9, List.of(), Optional.of(C)));
+    leader.on(new ChangeMembers(9, List.of(), Optional.of(C), List.of()));
     assertThat(leader.replica.members().voters()).containsExactly(A, B);
     assertThat(leader.replica.members().learners()).containsExactly(C);
     for (int beat = 0; beat < 4; beat++) {
@@ -151,7 +151,7 @@ class LogIdentityRulesTest {
           C,
           GROUP,
           OTHER,
-          new AppendAccepted(1, lastRoundTo(leader, C), leader.last().index()));
+          new AppendAccepted(1, lastRoundTo(leader, C), leader.last().index(), 0));
       leader.tickAfterMs(ReplicaFixture.HEARTBEAT_MS);
     }
 
@@ -177,7 +177,8 @@ class LogIdentityRulesTest {
     behind.tickAfterMs(2 * ReplicaFixture.ELECTION_MS);
     receive(behind, C, GROUP, OTHER, new RequestVote(9, at(7, 3), false));
     behind.sync();
-    assertThat(behind.all(Output.Send.class)).contains(new Output.Send(C, new VoteReply(9, true)));
+    assertThat(behind.all(Output.Send.class))
+        .contains(new Output.Send(C, new VoteReply(9, true, 0)));
   }
 
   /** A group of one that has grown, and lost its first node's disk. */
@@ -192,7 +193,8 @@ class LogIdentityRulesTest {
             false,
             empty,
             () -> 0L,
-            Promises.NONE);
+            Promises.NONE,
+            CatchUpPermit.ALWAYS);
     replica.start(OTHER, 0);
     replica.on(new RaftInput.Persisted(1), 0);
 
@@ -203,7 +205,7 @@ class LogIdentityRulesTest {
 
     assertThat(replica.role()).isEqualTo(RoleKind.FOLLOWER);
     assertThat(outputs)
-        .doesNotContain(new Output.Send(B, new VoteReply(1, true)))
+        .doesNotContain(new Output.Send(B, new VoteReply(1, true, 0)))
         .noneMatch(output -> output.toString().contains("VoteCast"));
   }
 
@@ -237,9 +239,9 @@ class LogIdentityRulesTest {
   @Test
   void a_voter_is_not_renewed_if_the_others_are_no_majority() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
-    receive(leader, C, GROUP, OTHER, new AppendAccepted(1, 0, leader.last().index()));
+    receive(leader, C, GROUP, OTHER, new AppendAccepted(1, 0, leader.last().index(), 0));
 
-    List<Output> outputs = leader.on(new ChangeMembers(9, List.of(), Optional.of(B)));
+    List<Output> outputs = leader.on(new ChangeMembers(9, List.of(), Optional.of(B), List.of()));
 
     String why = "b has its log, and the group has no majority without it; the members are a,b,c";
     assertThat(outputs).containsExactly(new Output.ProposalRefused(9, new NoSuchChange(why)));
@@ -249,9 +251,10 @@ class LogIdentityRulesTest {
   @Test
   void the_members_do_not_change_to_voters_that_have_no_majority() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
-    receive(leader, C, GROUP, OTHER, new AppendAccepted(1, 0, leader.last().index()));
+    receive(leader, C, GROUP, OTHER, new AppendAccepted(1, 0, leader.last().index(), 0));
 
-    List<Output> outputs = leader.on(new ChangeMembers(9, List.of(A, C), Optional.empty()));
+    List<Output> outputs =
+        leader.on(new ChangeMembers(9, List.of(A, C), Optional.empty(), List.of()));
 
     String why = "no majority of [a, c] is heard with its log: start or replace those nodes first";
     assertThat(outputs).containsExactly(new Output.ProposalRefused(9, new NoSuchChange(why)));
@@ -262,7 +265,7 @@ class LogIdentityRulesTest {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
     leader.on(new RaftInput.PeerReachable(B));
     leader.tickAfterMs(ReplicaFixture.ELECTION_MS);
-    ChangeMembers renewal = new ChangeMembers(9, List.of(), Optional.of(C));
+    ChangeMembers renewal = new ChangeMembers(9, List.of(), Optional.of(C), List.of());
 
     assertThat(leader.on(renewal))
         .contains(new Output.ProposalRefused(9, new Refusal.LeaderIsNew()));
@@ -278,7 +281,7 @@ class LogIdentityRulesTest {
     leader.on(new RaftInput.PeerUnreachable(B));
     leader.on(new RaftInput.PeerReachable(B));
 
-    leader.on(new ChangeMembers(9, List.of(), Optional.of(C)));
+    leader.on(new ChangeMembers(9, List.of(), Optional.of(C), List.of()));
 
     assertThat(leader.replica.members().voters()).containsExactly(A, B, C);
   }
@@ -287,11 +290,11 @@ class LogIdentityRulesTest {
   @Test
   void a_voter_that_was_away_is_not_said_to_have_its_log() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
-    receive(leader, C, GROUP, OTHER, new AppendAccepted(1, 0, leader.last().index()));
+    receive(leader, C, GROUP, OTHER, new AppendAccepted(1, 0, leader.last().index(), 0));
     leader.on(new RaftInput.PeerUnreachable(B));
     leader.on(new RaftInput.PeerReachable(B));
 
-    assertThat(leader.on(new ChangeMembers(9, List.of(), Optional.of(B))))
+    assertThat(leader.on(new ChangeMembers(9, List.of(), Optional.of(B), List.of())))
         .contains(new Output.ProposalRefused(9, new Refusal.LeaderIsNew()));
   }
 
@@ -299,9 +302,9 @@ class LogIdentityRulesTest {
   void only_another_voter_can_be_renewed() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
 
-    List<Output> self = leader.on(new ChangeMembers(9, List.of(), Optional.of(A)));
+    List<Output> self = leader.on(new ChangeMembers(9, List.of(), Optional.of(A), List.of()));
     List<Output> stranger =
-        leader.on(new ChangeMembers(9, List.of(), Optional.of(new NodeId("d"))));
+        leader.on(new ChangeMembers(9, List.of(), Optional.of(new NodeId("d")), List.of()));
 
     Refusal refusal = new NoSuchChange("only another voter can be renewed; the members are a,b,c");
     assertThat(self).containsExactly(new Output.ProposalRefused(9, refusal));

@@ -47,7 +47,7 @@ class MembersRulesTest {
   }
 
   private List<Output> change(NodeId... voters) {
-    return leader.on(new ChangeMembers(9, List.of(voters), Optional.empty()));
+    return leader.on(new ChangeMembers(9, List.of(voters), Optional.empty(), List.of()));
   }
 
   @Test
@@ -74,7 +74,7 @@ class MembersRulesTest {
                   sent -> sent.message() instanceof AppendEntries append ? append.round() : 0)
               .max()
               .orElse(0);
-      leader.receive(node, new AppendAccepted(leader.term(), round, leader.last().index()));
+      leader.receive(node, new AppendAccepted(leader.term(), round, leader.last().index(), 0));
     }
   }
 
@@ -82,7 +82,7 @@ class MembersRulesTest {
   private static AppendEntries entries(Members first, Members second) {
     List<Frame> frames =
         List.of(Frame.members(1, 1, first.encode()), Frame.members(1, 2, second.encode()));
-    return new AppendEntries(1, LogPosition.ORIGIN, frames, 1, 0);
+    return new AppendEntries(1, LogPosition.ORIGIN, frames, 1, 0, false);
   }
 
   @Test
@@ -146,7 +146,8 @@ class MembersRulesTest {
   void a_leader_that_has_committed_nothing_yet_changes_no_members() {
     ReplicaFixture isNew = ReplicaFixture.leader();
 
-    List<Output> refused = isNew.on(new ChangeMembers(9, List.of(A, B), Optional.empty()));
+    List<Output> refused =
+        isNew.on(new ChangeMembers(9, List.of(A, B), Optional.empty(), List.of()));
 
     assertThat(refused).containsExactly(new Output.ProposalRefused(9, new Refusal.LeaderIsNew()));
   }
@@ -172,8 +173,8 @@ class MembersRulesTest {
     compacting.propose(8, "x");
     compacting.sync();
     compacting.accept(B, 2);
-    compacting.on(new ChangeMembers(9, List.of(A, B), Optional.empty()));
-    compacting.on(new RaftInput.SnapshotTaken(ReplicaFixture.at(2, 1)));
+    compacting.on(new ChangeMembers(9, List.of(A, B), Optional.empty(), List.of()));
+    compacting.on(new RaftInput.SnapshotTaken(ReplicaFixture.at(2, 1), 0));
 
     compacting.tickAfterMs(ReplicaFixture.HEARTBEAT_MS);
 
@@ -190,7 +191,7 @@ class MembersRulesTest {
     learner.tick();
     List.of(B, C).forEach(from -> learner.receive(from, new RaftMessage.PreVoteReply(1, 2, true)));
     learner.sync();
-    List.of(B, C).forEach(from -> learner.receive(from, new RaftMessage.VoteReply(2, true)));
+    List.of(B, C).forEach(from -> learner.receive(from, new RaftMessage.VoteReply(2, true, 0)));
     learner.sync();
     assertThat(learner.replica.role()).isEqualTo(RoleKind.LEADER);
 
@@ -207,9 +208,9 @@ class MembersRulesTest {
   void who_does_not_count_stands_only_if_a_candidate_lacks_what_it_holds() {
     Members others = new Members(1, SETTLED, List.of(B, C), List.of(B, C), new TreeMap<>());
     ReplicaFixture removed = ReplicaFixture.follower();
-    removed.receive(B, new AppendEntries(1, LogPosition.ORIGIN, List.of(), 0, 0));
+    removed.receive(B, new AppendEntries(1, LogPosition.ORIGIN, List.of(), 0, 0, false));
     removed.receive(B, entries(ABC, others));
-    removed.receive(B, new AppendEntries(1, ReplicaFixture.at(2, 1), List.of(), 2, 0));
+    removed.receive(B, new AppendEntries(1, ReplicaFixture.at(2, 1), List.of(), 2, 0, false));
     removed.tick();
     assertThat(removed.replica.role()).isEqualTo(RoleKind.FOLLOWER);
 
@@ -234,7 +235,8 @@ class MembersRulesTest {
   void a_leader_changes_no_members_before_an_entry_of_its_term_is_committed() {
     ReplicaFixture elected = ReplicaFixture.leader();
 
-    List<Output> refused = elected.on(new ChangeMembers(9, List.of(A, B), Optional.empty()));
+    List<Output> refused =
+        elected.on(new ChangeMembers(9, List.of(A, B), Optional.empty(), List.of()));
 
     assertThat(elected.only(Output.ProposalRefused.class, refused)).hasSize(1);
   }
@@ -325,7 +327,7 @@ class MembersRulesTest {
     target.receive(B, new TimeoutNow(term));
     target.sync();
 
-    List<Output> elected = target.receive(C, new RaftMessage.VoteReply(term + 1, true));
+    List<Output> elected = target.receive(C, new RaftMessage.VoteReply(term + 1, true, 0));
 
     assertThat(target.replica.role()).isEqualTo(RoleKind.LEADER);
     assertThat(
@@ -357,7 +359,7 @@ class MembersRulesTest {
     assertThat(follower.replica.members()).isEqualTo(joint);
 
     follower.receive(
-        C, new AppendEntries(2, ReplicaFixture.at(1, 1), List.of(Frame.noOp(2, 2)), 0, 0));
+        C, new AppendEntries(2, ReplicaFixture.at(1, 1), List.of(Frame.noOp(2, 2)), 0, 0, false));
 
     assertThat(follower.replica.members()).isEqualTo(ABC);
   }
@@ -370,7 +372,7 @@ class MembersRulesTest {
     follower.tick();
     assertThat(follower.replica.role()).isEqualTo(RoleKind.CANDIDATE);
 
-    follower.receive(B, new AppendEntries(1, ReplicaFixture.at(2, 1), List.of(), 2, 0));
+    follower.receive(B, new AppendEntries(1, ReplicaFixture.at(2, 1), List.of(), 2, 0, false));
     follower.tick();
     assertThat(follower.replica.role()).isEqualTo(RoleKind.FOLLOWER);
   }
@@ -379,14 +381,14 @@ class MembersRulesTest {
   void a_leader_that_is_not_known_is_followed_and_a_candidate_answered() {
     ReplicaFixture follower = ReplicaFixture.follower();
 
-    follower.receive(D, new AppendEntries(7, LogPosition.ORIGIN, List.of(), 0, 0));
+    follower.receive(D, new AppendEntries(7, LogPosition.ORIGIN, List.of(), 0, 0, false));
     assertThat(follower.replica.leader()).contains(D);
 
     follower.tickAfterMs(2 * ReplicaFixture.ELECTION_MS);
     follower.receive(C, new RequestVote(99, ReplicaFixture.at(1, 1), false));
     follower.sync();
     assertThat(follower.all(Output.Send.class))
-        .contains(new Output.Send(C, new RaftMessage.VoteReply(99, true)));
+        .contains(new Output.Send(C, new RaftMessage.VoteReply(99, true, 0)));
   }
 
   @Test
@@ -428,7 +430,9 @@ class MembersRulesTest {
     long term = left.term();
     left.on(
         new RaftInput.Received(
-            B, new RaftHeader(7, 1, 1), new AppendEntries(term + 5, left.last(), List.of(), 1, 0)));
+            B,
+            new RaftHeader(7, 1, 1),
+            new AppendEntries(term + 5, left.last(), List.of(), 1, 0, false)));
     assertThat(left.term()).isEqualTo(term);
     assertThat(left.all(Output.OtherGroup.class)).hasSize(1);
   }
@@ -465,7 +469,7 @@ class MembersRulesTest {
     long last = leader.last().index();
 
     leader.receive(C, 2, new AppendRejected(leader.term(), 0, last, ReplicaFixture.at(1, 1)));
-    leader.receive(C, 2, new AppendAccepted(leader.term(), 0, last));
+    leader.receive(C, 2, new AppendAccepted(leader.term(), 0, last, 0));
 
     assertThat(leader.all(Output.EntriesLost.class)).isEmpty();
   }
@@ -479,7 +483,7 @@ class MembersRulesTest {
     assertThat(members().isDestroyed()).isTrue();
     assertThat(leader.only(Output.ProposalRefused.class, leader.propose(11, "y"))).hasSize(1);
     assertThat(leader.only(Output.ProposalRefused.class, change(A, B))).hasSize(1);
-    leader.on(new RaftInput.SnapshotTaken(leader.last()));
+    leader.on(new RaftInput.SnapshotTaken(leader.last(), 0));
     assertThat(leader.replica.log().frames()).isEmpty();
     assertThat(members().isDestroyed()).isTrue();
     leader.sync();
@@ -503,7 +507,7 @@ class MembersRulesTest {
     long commit = leader.replica.commitIndex();
     leader.propose(10, "x");
 
-    leader.receive(C, new AppendAccepted(leader.term(), 0, leader.last().index()));
+    leader.receive(C, new AppendAccepted(leader.term(), 0, leader.last().index(), 0));
 
     assertThat(leader.replica.commitIndex()).isEqualTo(commit);
   }

@@ -40,7 +40,7 @@ class PatienceRulesTest {
   void a_late_vote_still_counts() {
     ReplicaFixture candidate = candidateThatHasWaited();
 
-    candidate.receive(B, new VoteReply(2, true));
+    candidate.receive(B, new VoteReply(2, true, 0));
 
     assertThat(candidate.replica.role()).isEqualTo(RoleKind.LEADER);
   }
@@ -49,7 +49,7 @@ class PatienceRulesTest {
   void a_candidate_begins_anew_when_the_only_node_that_lives_has_refused() {
     ReplicaFixture candidate = candidateThatHasWaited();
 
-    candidate.receive(B, new VoteReply(2, false));
+    candidate.receive(B, new VoteReply(2, false, 0));
 
     assertThat(candidate.tickAfterMs(0)).contains(send(B, new RequestPreVote(2, at(2, 1))));
   }

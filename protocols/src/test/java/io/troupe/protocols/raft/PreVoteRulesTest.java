@@ -104,7 +104,7 @@ class PreVoteRulesTest {
         .containsExactly(send(B, new PreVoteReply(1, 2, true)));
     follower.receive(B, new RequestVote(2, LogPosition.ORIGIN, false));
 
-    assertThat(follower.sync()).containsExactly(send(B, new VoteReply(2, true)));
+    assertThat(follower.sync()).containsExactly(send(B, new VoteReply(2, true, 0)));
   }
 
   @Test
@@ -302,7 +302,8 @@ class PreVoteRulesTest {
             true,
             state,
             () -> 0L,
-            Promises.NONE);
+            Promises.NONE,
+            CatchUpPermit.ALWAYS);
     follower.start(1, 0);
     follower.on(new RaftInput.Persisted(1), 0);
     follower.on(received(leader, 1, append(1, LogPosition.ORIGIN, 0)), 0);

@@ -26,13 +26,13 @@ class ReadRulesTest {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
 
     List<Output> asked = leader.read(1);
-    List<Output> answered = leader.receive(B, new AppendAccepted(1, 1, 1));
+    List<Output> answered = leader.receive(B, new AppendAccepted(1, 1, 1, 0));
 
     assertThat(asked)
         .containsExactly(
-            send(B, new AppendEntries(1, at(1, 1), List.of(), 1, 1)),
-            send(C, new AppendEntries(1, LogPosition.ORIGIN, List.of(), 1, 1)));
-    assertThat(answered).containsExactly(new ReadReady(List.of(1L), 1));
+            send(B, new AppendEntries(1, at(1, 1), List.of(), 1, 1, false)),
+            send(C, new AppendEntries(1, LogPosition.ORIGIN, List.of(), 1, 1, false)));
+    assertThat(answered).containsExactly(new ReadReady(List.of(1L), 1, Long.MIN_VALUE));
   }
 
   @Test
@@ -42,12 +42,13 @@ class ReadRulesTest {
     leader.read(2);
     leader.read(3);
 
-    List<Output> first = leader.receive(B, new AppendAccepted(1, 1, 1));
-    List<Output> second = leader.receive(B, new AppendAccepted(1, 2, 1));
+    List<Output> first = leader.receive(B, new AppendAccepted(1, 1, 1, 0));
+    List<Output> second = leader.receive(B, new AppendAccepted(1, 2, 1, 0));
 
-    assertThat(leader.only(ReadReady.class, first)).containsExactly(new ReadReady(List.of(1L), 1));
+    assertThat(leader.only(ReadReady.class, first))
+        .containsExactly(new ReadReady(List.of(1L), 1, Long.MIN_VALUE));
     assertThat(leader.only(ReadReady.class, second))
-        .containsExactly(new ReadReady(List.of(2L, 3L), 1));
+        .containsExactly(new ReadReady(List.of(2L, 3L), 1, Long.MIN_VALUE));
   }
 
   @Test
@@ -57,18 +58,18 @@ class ReadRulesTest {
 
     List<Output> outputs = leader.receive(C, new AppendRejected(1, 1, 0, LogPosition.ORIGIN));
 
-    assertThat(outputs).containsExactly(new ReadReady(List.of(1L), 1));
+    assertThat(outputs).containsExactly(new ReadReady(List.of(1L), 1, Long.MIN_VALUE));
   }
 
   /** Found by simulation: rounds restart in each term, so a round says nothing in another. */
   @Test
   void an_answer_to_a_round_of_an_earlier_term_names_no_round_of_this_one() {
     ReplicaFixture follower = ReplicaFixture.follower();
-    follower.receive(C, new AppendEntries(3, LogPosition.ORIGIN, List.of(), 0, 1));
+    follower.receive(C, new AppendEntries(3, LogPosition.ORIGIN, List.of(), 0, 1, false));
     follower.sync();
 
     List<Output> late =
-        follower.receive(B, new AppendEntries(1, LogPosition.ORIGIN, List.of(), 0, 11));
+        follower.receive(B, new AppendEntries(1, LogPosition.ORIGIN, List.of(), 0, 11, false));
 
     assertThat(late).contains(send(B, new AppendRejected(3, 0, 0, LogPosition.ORIGIN)));
   }

@@ -131,7 +131,8 @@ class RecoveryTest {
                 true,
                 state,
                 () -> 0L,
-                Promises.NONE))
+                Promises.NONE,
+                CatchUpPermit.ALWAYS))
         .isInstanceOf(IllegalStateException.class)
         .hasMessage("the journal begins after index 7 without a snapshot for it");
   }

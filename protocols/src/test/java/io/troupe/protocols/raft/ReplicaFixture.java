@@ -14,6 +14,7 @@ import io.troupe.protocols.support.Promises;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -181,9 +182,9 @@ final class ReplicaFixture {
   }
 
   ReplicaFixture winVote() {
-    receive(B, new VoteReply(term(), true));
+    receive(B, new VoteReply(term(), true, 0));
     if (last().index() == 0) {
-      receive(C, new VoteReply(term(), true));
+      receive(C, new VoteReply(term(), true, 0));
     }
     sync();
     return this;
@@ -191,7 +192,7 @@ final class ReplicaFixture {
 
   /** {@code from} holds the log durably up to {@code match}, in round 0. */
   List<Output> accept(NodeId from, long match) {
-    return receive(from, new AppendAccepted(term(), 0, match));
+    return receive(from, new AppendAccepted(term(), 0, match, 0));
   }
 
   List<Output> receive(NodeId from, RaftMessage message) {
@@ -246,7 +247,7 @@ final class ReplicaFixture {
   }
 
   List<Output> read(long id) {
-    return on(new RaftInput.Read(id));
+    return on(new RaftInput.Read(id, false, Map.of()));
   }
 
   List<Output> transferTo(NodeId target) {
@@ -326,7 +327,7 @@ final class ReplicaFixture {
   }
 
   static AppendEntries append(long term, LogPosition prev, long commit, Frame... frames) {
-    return new AppendEntries(term, prev, List.of(frames), commit, 0);
+    return new AppendEntries(term, prev, List.of(frames), commit, 0, false);
   }
 
   static Bytes bytes(String text) {

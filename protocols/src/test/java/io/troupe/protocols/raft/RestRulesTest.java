@@ -41,7 +41,7 @@ class RestRulesTest {
         if (List.of(alive).contains(sent.to())) {
           AppendEntries beat = (AppendEntries) sent.message();
           leader.receive(
-              sent.to(), new AppendAccepted(leader.term(), beat.round(), leader.last().index()));
+              sent.to(), new AppendAccepted(leader.term(), beat.round(), leader.last().index(), 0));
         }
       }
     }
@@ -119,8 +119,8 @@ class RestRulesTest {
       List<Output> outputs = leader.propose(i, "x");
       assertThat(leader.only(Output.Send.class, outputs)).hasSize(2);
       leader.sync();
-      leader.receive(B, new AppendAccepted(leader.term(), 0, leader.last().index()));
-      leader.receive(C, new AppendAccepted(leader.term(), 0, leader.last().index()));
+      leader.receive(B, new AppendAccepted(leader.term(), 0, leader.last().index(), 0));
+      leader.receive(C, new AppendAccepted(leader.term(), 0, leader.last().index(), 0));
       assertThat(messagesWithin(leader, 2 * HEARTBEAT_MS, B, C)).isZero();
     }
   }

@@ -33,7 +33,7 @@ class ShortenRulesTest {
     keeping.on(new RaftInput.LimitLog(6 * FRAME, 0));
     keeping.receive(B, new RaftMessage.KeepLog(1, 3));
     keeping.receive(B, new RaftMessage.KeepLog(7, 8));
-    keeping.on(new SnapshotTaken(at(8, 1)));
+    keeping.on(new SnapshotTaken(at(8, 1), 0));
     assertThat(keeping.replica.log().start()).isEqualTo(at(3, 1));
     assertThat(keeping.term()).isEqualTo(1);
 
@@ -47,12 +47,12 @@ class ShortenRulesTest {
     commit(5);
     follower.replica.setMachineFull(true);
     assertThat(follower.receive(B, append(1, at(8, 1), 7)))
-        .contains(ReplicaFixture.send(B, new RaftMessage.AppendAccepted(1, 0, 5)));
+        .contains(ReplicaFixture.send(B, new RaftMessage.AppendAccepted(1, 0, 5, 0)));
 
     follower.replica.setMachineFull(false);
 
     assertThat(follower.receive(B, append(1, at(8, 1), 7)))
-        .contains(ReplicaFixture.send(B, new RaftMessage.AppendAccepted(1, 0, 8)));
+        .contains(ReplicaFixture.send(B, new RaftMessage.AppendAccepted(1, 0, 8, 0)));
   }
 
   @Test
@@ -60,7 +60,7 @@ class ShortenRulesTest {
     commit(8);
 
     assertThat(follower.on(new ShortenLog(2 * FRAME))).containsExactly(new TakeSnapshot(at(8, 1)));
-    follower.on(new SnapshotTaken(at(8, 1)));
+    follower.on(new SnapshotTaken(at(8, 1), 0));
 
     assertThat(follower.replica.log().start()).isEqualTo(at(6, 1));
   }
@@ -68,7 +68,7 @@ class ShortenRulesTest {
   @Test
   void what_the_last_snapshot_covers_is_dropped_without_another_and_stays_so_after_a_restart() {
     commit(8);
-    follower.on(new SnapshotTaken(at(7, 1)));
+    follower.on(new SnapshotTaken(at(7, 1), 0));
 
     follower.on(new ShortenLog(3 * FRAME));
 
@@ -97,7 +97,7 @@ class ShortenRulesTest {
   void a_log_is_shortened_once() {
     commit(3);
     follower.on(new ShortenLog(5 * FRAME));
-    follower.on(new SnapshotTaken(at(3, 1)));
+    follower.on(new SnapshotTaken(at(3, 1), 0));
 
     assertThat(commit(8)).isEmpty();
   }
@@ -114,7 +114,7 @@ class ShortenRulesTest {
   @Test
   void a_leader_keeps_what_a_follower_needs_until_that_has_it() {
     ReplicaFixture leader = ReplicaFixture.servingLeader(log(1, 1, 1, 1));
-    leader.on(new SnapshotTaken(leader.last()));
+    leader.on(new SnapshotTaken(leader.last(), 0));
     leader.accept(C, 2);
 
     leader.on(new ShortenLog(0));
@@ -128,7 +128,7 @@ class ShortenRulesTest {
   /** Returns a leader whose follower C lacks entries, and has been silent for some seconds. */
   private static ReplicaFixture withSilentFollower() {
     ReplicaFixture leader = ReplicaFixture.servingLeader(log(1, 1, 1, 1));
-    leader.on(new SnapshotTaken(leader.last()));
+    leader.on(new SnapshotTaken(leader.last(), 0));
     leader.accept(C, 2);
     leader.on(new RaftInput.PeerUnreachable(C));
     for (int beat = 0; beat < 30; beat++) {
@@ -174,6 +174,6 @@ class ShortenRulesTest {
     commit(8);
     follower.on(new ShortenLog(2 * FRAME));
 
-    assertThat(follower.on(new SnapshotTaken(at(3, 1)))).contains(new TakeSnapshot(at(8, 1)));
+    assertThat(follower.on(new SnapshotTaken(at(3, 1), 0))).contains(new TakeSnapshot(at(8, 1)));
   }
 }

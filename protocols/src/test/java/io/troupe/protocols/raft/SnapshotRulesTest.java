@@ -63,8 +63,8 @@ class SnapshotRulesTest {
     List<SendSnapshotChunk> sent = List.of();
 
     for (int beat = 0; beat < 6; beat++) {
-      leader.receive(B, new AppendAccepted(2, 0, 0));
-      leader.receive(C, new AppendAccepted(2, 0, 4));
+      leader.receive(B, new AppendAccepted(2, 0, 0, 0));
+      leader.receive(C, new AppendAccepted(2, 0, 4, 0));
       sent = leader.only(SendSnapshotChunk.class, leader.tick());
     }
 
@@ -76,7 +76,7 @@ class SnapshotRulesTest {
     ReplicaFixture leader = leaderSendingSnapshot();
 
     for (int beat = 0; beat < 20; beat++) {
-      leader.receive(C, new AppendAccepted(2, 0, 4));
+      leader.receive(C, new AppendAccepted(2, 0, 4, 0));
       assertThat(leader.only(SendSnapshotChunk.class, leader.tick())).isEmpty();
     }
   }
@@ -205,7 +205,7 @@ class SnapshotRulesTest {
     leader.propose(1, "x");
     leader.sync();
     leader.accept(C, 5);
-    leader.on(new RaftInput.SnapshotTaken(FIVE));
+    leader.on(new RaftInput.SnapshotTaken(FIVE, 0));
 
     List<Output> outputs = leader.on(new RaftInput.SnapshotUnavailable(B, at(3, 1)));
 
@@ -260,7 +260,7 @@ class SnapshotRulesTest {
 
     follower.on(new RaftInput.SnapshotChunkStored(FILE, 2, true));
 
-    assertThat(follower.sync()).containsExactly(send(C, new AppendAccepted(3, 0, 5)));
+    assertThat(follower.sync()).containsExactly(send(C, new AppendAccepted(3, 0, 5, 0)));
   }
 
   @Test
@@ -276,7 +276,7 @@ class SnapshotRulesTest {
             persist(2, new SnapshotInstalled(FIVE, ABC, 2, Vote.NOT_VOTED, 1, 1)),
             new Output.RestoreSnapshot(FIVE),
             new Output.MembersCommitted(5, ABC));
-    assertThat(durable).containsExactly(send(B, new AppendAccepted(2, 0, 5)));
+    assertThat(durable).containsExactly(send(B, new AppendAccepted(2, 0, 5, 0)));
     assertThat(follower.replica.commitIndex()).isEqualTo(5);
     assertThat(follower.last()).isEqualTo(FIVE);
   }
@@ -290,7 +290,7 @@ class SnapshotRulesTest {
 
     List<Output> outputs = follower.receive(B, append(2, FIVE, 5));
 
-    assertThat(outputs).containsExactly(send(B, new AppendAccepted(2, 0, 0)));
+    assertThat(outputs).containsExactly(send(B, new AppendAccepted(2, 0, 0, 0)));
   }
 
   @Test
@@ -316,7 +316,7 @@ class SnapshotRulesTest {
     List<Output> received = follower.receive(B, chunk(1));
     List<Output> stored = follower.on(new RaftInput.SnapshotChunkStored(FILE, 1, true));
 
-    assertThat(received).containsExactly(send(B, new AppendAccepted(2, 0, 6)));
+    assertThat(received).containsExactly(send(B, new AppendAccepted(2, 0, 6, 0)));
     assertThat(stored).isEmpty();
     assertThat(follower.replica.commitIndex()).isEqualTo(6);
   }
@@ -333,7 +333,7 @@ class SnapshotRulesTest {
   void what_is_restated_with_a_compaction_is_the_latest_vote() {
     ReplicaFixture leader = ReplicaFixture.servingLeader(log(1, 1));
 
-    List<Output> outputs = leader.on(new RaftInput.SnapshotTaken(at(2, 1)));
+    List<Output> outputs = leader.on(new RaftInput.SnapshotTaken(at(2, 1), 0));
 
     assertThat(outputs)
         .containsExactly(
@@ -346,7 +346,7 @@ class SnapshotRulesTest {
     leader.propose(1, "x");
     leader.sync();
     leader.accept(C, 5);
-    leader.on(new RaftInput.SnapshotTaken(FIVE));
+    leader.on(new RaftInput.SnapshotTaken(FIVE, 0));
   }
 
   private static Frame x() {

@@ -30,9 +30,9 @@ class TermRelationTest {
           term -> new RaftMessage.RequestPreVote(term, END),
           term -> new RaftMessage.PreVoteReply(term, term + 1, false),
           term -> new RaftMessage.RequestVote(term, END, false),
-          term -> new RaftMessage.VoteReply(term, false),
-          term -> new RaftMessage.AppendEntries(term, END, List.of(), 0, 0),
-          term -> new RaftMessage.AppendAccepted(term, 0, 0),
+          term -> new RaftMessage.VoteReply(term, false, 0),
+          term -> new RaftMessage.AppendEntries(term, END, List.of(), 0, 0, false),
+          term -> new RaftMessage.AppendAccepted(term, 0, 0, 0),
           term -> new RaftMessage.AppendRejected(term, 0, 0, LogPosition.ORIGIN),
           term -> new RaftMessage.InstallSnapshot(term, FILE, 0, bytes("s"), 0),
           term -> new RaftMessage.SnapshotChunkAccepted(term, 0, END, 1),
@@ -155,7 +155,7 @@ class TermRelationTest {
 
   private static ReplicaFixture followerOfB() {
     ReplicaFixture follower = ReplicaFixture.follower(log(1, 2));
-    follower.receive(B, new RaftMessage.AppendEntries(2, END, List.of(), 0, 0));
+    follower.receive(B, new RaftMessage.AppendEntries(2, END, List.of(), 0, 0, false));
     return follower;
   }
 

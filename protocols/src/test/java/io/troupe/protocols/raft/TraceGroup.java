@@ -126,7 +126,8 @@ final class TraceGroup {
       Members members = Members.of(nodes.keySet());
       RaftSettings settings = ReplicaFixture.settings(64 << 20, 0, 256 << 20);
       RaftReplica replica =
-          new RaftReplica(settings, id, members, true, state, () -> 0L, Promises.NONE);
+          new RaftReplica(
+              settings, id, members, true, state, () -> 0L, Promises.NONE, CatchUpPermit.ALWAYS);
       running = Optional.of(replica);
       incarnation++;
       carryOut(how.apply(replica));
@@ -160,7 +161,7 @@ final class TraceGroup {
     }
 
     void snapshot(long index) {
-      on(new RaftInput.SnapshotTaken(replica().log().before(index + 1)));
+      on(new RaftInput.SnapshotTaken(replica().log().before(index + 1), 0));
     }
 
     void on(RaftInput input) {
@@ -174,16 +175,24 @@ final class TraceGroup {
     }
 
     private void carryOut(List<Output> outputs) {
-      outputs.forEach(output -> output.accept(new TraceText(id, lines)));
+      outputs.forEach(new TraceText(id, lines)::write);
       for (Output output : outputs) {
-        if (output instanceof Output.Persist persist) {
-          unsynced.add(persist);
-        } else if (output instanceof Output.Send send) {
-          send(send.to(), send.message());
-        } else if (output instanceof Output.SendSnapshotChunk chunk) {
-          send(chunk.to(), install(chunk));
-        } else if (output instanceof Output.StoreSnapshotChunk chunk) {
-          store(chunk);
+        switch (output) {
+          case Output.Persist persist -> unsynced.add(persist);
+          case Output.Send send -> send(send.to(), send.message());
+          case Output.SendSnapshotChunk chunk -> send(chunk.to(), install(chunk));
+          case Output.StoreSnapshotChunk chunk -> store(chunk);
+          case Output.Apply _,
+              Output.RestoreSnapshot _,
+              Output.TakeSnapshot _,
+              Output.ProposalAppended _,
+              Output.ProposalRefused _,
+              Output.ReadReady _,
+              Output.ReadRefused _,
+              Output.MembersCommitted _,
+              Output.OtherGroup _,
+              Output.RoleChanged _,
+              Output.EntriesLost _ -> {}
         }
       }
       if (!diskStalls) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -109,7 +110,7 @@ class TraceTest {
         case "journal" -> node.journal(entries(rest));
         case "timeout" -> node.timeout();
         case "propose" -> node.propose(word(rest, 1));
-        case "read" -> node.on(new RaftInput.Read(Long.parseLong(rest.get(1))));
+        case "read" -> node.on(new RaftInput.Read(Long.parseLong(rest.get(1)), false, Map.of()));
         case "transfer" -> node.on(new RaftInput.TransferLeadership(Optional.of(id(rest, 1))));
         case "snapshot" -> node.snapshot(Long.parseLong(rest.get(1)));
         case "stall" -> node.stall();

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** How traces write what a replica does: one line for each output, short enough to be read. */
-final class TraceText implements Output.Handler {
+final class TraceText {
   private final NodeId self;
   private final StringBuilder lines;
 
@@ -21,104 +21,83 @@ final class TraceText implements Output.Handler {
     lines.append(self).append(' ').append(what).append('\n');
   }
 
-  @Override
-  public void onPersist(Output.Persist output) {
+  void write(Output output) {
+    switch (output) {
+      case Output.Send send -> line("-> " + send.to() + " " + message(send.message()));
+      case Output.Persist persist -> onPersist(persist);
+      case Output.Apply apply -> line("applies " + frames(apply.frames()));
+      case Output.ProposalAppended appended ->
+          line(
+              "takes proposal "
+                  + appended.id()
+                  + " as "
+                  + appended.firstIndex()
+                  + "@"
+                  + appended.term());
+      case Output.ReadReady ready -> line("serves reads " + ready.ids() + " at " + ready.index());
+      case Output.ProposalRefused refused ->
+          line("refuses proposal " + refused.id() + ": " + refused.reason());
+      case Output.ReadRefused refused ->
+          line("refuses reads " + refused.ids() + ": " + refused.reason());
+      case Output.TakeSnapshot take -> line("asks for a snapshot at " + take.position());
+      case Output.SendSnapshotChunk chunk ->
+          line(
+              "-> "
+                  + chunk.to()
+                  + " snapshot "
+                  + chunk.position()
+                  + " from byte "
+                  + chunk.offset());
+      case Output.StoreSnapshotChunk chunk -> onStoreSnapshotChunk(chunk);
+      case Output.RestoreSnapshot restore -> line("restores snapshot " + restore.position());
+      case Output.RoleChanged changed -> onRoleChanged(changed);
+      case Output.MembersCommitted committed ->
+          line("knows the members since " + committed.index() + ": " + committed.members());
+      case Output.OtherGroup other -> line("hears another group at " + other.node());
+      case Output.EntriesLost lost ->
+          line("sees that " + lost.node() + " lacks what it had acknowledged");
+    }
+  }
+
+  private void onPersist(Output.Persist output) {
     String events =
         output.events().stream().map(TraceText::event).collect(Collectors.joining(", "));
     line("persists #" + output.write() + ": " + events);
   }
 
-  @Override
-  public void onSend(Output.Send output) {
-    line("-> " + output.to() + " " + message(output.message()));
-  }
-
-  @Override
-  public void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
-    line("-> " + output.to() + " snapshot " + output.position() + " from byte " + output.offset());
-  }
-
-  @Override
-  public void onApply(Output.Apply output) {
-    line("applies " + frames(output.frames()));
-  }
-
-  @Override
-  public void onMembersCommitted(Output.MembersCommitted output) {
-    line("knows the members since " + output.index() + ": " + output.members());
-  }
-
-  @Override
-  public void onOtherGroup(Output.OtherGroup output) {
-    line("hears another group at " + output.node());
-  }
-
-  @Override
-  public void onEntriesLost(Output.EntriesLost output) {
-    line("sees that " + output.node() + " lacks what it had acknowledged");
-  }
-
-  @Override
-  public void onRestoreSnapshot(Output.RestoreSnapshot output) {
-    line("restores snapshot " + output.position());
-  }
-
-  @Override
-  public void onTakeSnapshot(Output.TakeSnapshot output) {
-    line("asks for a snapshot at " + output.position());
-  }
-
-  @Override
-  public void onStoreSnapshotChunk(Output.StoreSnapshotChunk output) {
+  private void onStoreSnapshotChunk(Output.StoreSnapshotChunk output) {
     SnapshotFile file = output.file();
     boolean last = output.offset() + output.chunk().size() == file.lengthBytes();
     String end = last ? ", the last" : "";
     line("stores a chunk of snapshot " + file.position() + " at " + output.offset() + end);
   }
 
-  @Override
-  public void onProposalAppended(Output.ProposalAppended output) {
-    line("takes proposal " + output.id() + " as " + output.firstIndex() + "@" + output.term());
-  }
-
-  @Override
-  public void onProposalRefused(Output.ProposalRefused output) {
-    line("refuses proposal " + output.id() + ": " + output.reason());
-  }
-
-  @Override
-  public void onReadReady(Output.ReadReady output) {
-    line("serves reads " + output.ids() + " at " + output.index());
-  }
-
-  @Override
-  public void onReadRefused(Output.ReadRefused output) {
-    line("refuses reads " + output.ids() + ": " + output.reason());
-  }
-
-  @Override
-  public void onRoleChanged(Output.RoleChanged output) {
+  private void onRoleChanged(Output.RoleChanged output) {
     Optional<NodeId> leader = output.leader().filter(id -> !id.equals(self));
     String of = leader.map(id -> " of " + id).orElse("");
     line("is " + output.role() + of + " in term " + output.term() + ": " + output.why());
   }
 
   private static String event(LogEvent event) {
-    if (event instanceof LogEvent.FrameAppended appended) {
-      return appended.frame().toString();
-    } else if (event instanceof LogEvent.SuffixTruncated truncated) {
-      return "truncate from " + truncated.fromIndex();
-    } else if (event instanceof LogEvent.TermStarted started) {
-      return "term " + started.term();
-    } else if (event instanceof LogEvent.VoteCast cast) {
-      return "term " + cast.term() + " vote for " + cast.candidate();
-    } else if (event instanceof LogEvent.LogCompacted compacted) {
-      return "compact " + compacted.snapshot() + " keep after " + compacted.start();
-    } else if (event instanceof LogEvent.SnapshotInstalled installed) {
-      String vote = installed.vote() instanceof VotedFor voted ? "" + voted.candidate() : "nobody";
-      return "snapshot " + installed.snapshot() + " term " + installed.term() + " vote for " + vote;
-    }
-    return event.toString();
+    return switch (event) {
+      case LogEvent.FrameAppended appended -> appended.frame().toString();
+      case LogEvent.SuffixTruncated truncated -> "truncate from " + truncated.fromIndex();
+      case LogEvent.TermStarted started -> "term " + started.term();
+      case LogEvent.VoteCast cast -> "term " + cast.term() + " vote for " + cast.candidate();
+      case LogEvent.LogCompacted compacted ->
+          "compact " + compacted.snapshot() + " keep after " + compacted.start();
+      case LogEvent.SnapshotInstalled installed -> {
+        String vote =
+            installed.vote() instanceof VotedFor voted ? "" + voted.candidate() : "nobody";
+        yield "snapshot "
+            + installed.snapshot()
+            + " term "
+            + installed.term()
+            + " vote for "
+            + vote;
+      }
+      case LogEvent.Started _ -> event.toString();
+    };
   }
 
   static String message(RaftMessage message) {

@@ -70,7 +70,7 @@ class TransferRulesTest {
     target.receive(removed, new TimeoutNow(1));
     target.sync();
 
-    List<Output> elected = target.receive(C, new VoteReply(2, true));
+    List<Output> elected = target.receive(C, new VoteReply(2, true, 0));
 
     assertThat(target.only(Output.Send.class, elected))
         .extracting(Output.Send::to)
@@ -84,7 +84,7 @@ class TransferRulesTest {
 
     voter.receive(C, new RequestVote(2, at(1, 1), true));
 
-    assertThat(voter.sync()).containsExactly(send(C, new VoteReply(2, true)));
+    assertThat(voter.sync()).containsExactly(send(C, new VoteReply(2, true, 0)));
   }
 
   @Test

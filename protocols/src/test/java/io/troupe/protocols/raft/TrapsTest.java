@@ -50,7 +50,7 @@ class TrapsTest {
     ReplicaFixture leader = ReplicaFixture.leader(log(1, 1));
 
     List<Output> asked = leader.read(1);
-    List<Output> answered = leader.receive(B, new AppendAccepted(2, 9, 2));
+    List<Output> answered = leader.receive(B, new AppendAccepted(2, 9, 2, 0));
 
     assertThat(asked).isEmpty();
     assertThat(leader.only(ReadReady.class, answered)).isEmpty();
@@ -60,11 +60,11 @@ class TrapsTest {
   void r3_answers_to_an_earlier_round_however_often_do_not_confirm_a_later_read() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();
     leader.read(1);
-    leader.receive(B, new AppendAccepted(1, 1, 1));
+    leader.receive(B, new AppendAccepted(1, 1, 1, 0));
     leader.read(2);
 
-    List<Output> late = leader.receive(B, new AppendAccepted(1, 1, 1));
-    List<Output> later = leader.receive(C, new AppendAccepted(1, 1, 1));
+    List<Output> late = leader.receive(B, new AppendAccepted(1, 1, 1, 0));
+    List<Output> later = leader.receive(C, new AppendAccepted(1, 1, 1, 0));
 
     assertThat(leader.only(ReadReady.class, late)).isEmpty();
     assertThat(leader.only(ReadReady.class, later)).isEmpty();
@@ -123,7 +123,7 @@ class TrapsTest {
 
     List<Output> outputs = leader.receive(C, new RequestVote(1, at(9, 1), false));
 
-    assertThat(outputs).containsExactly(send(C, new RaftMessage.VoteReply(1, false)));
+    assertThat(outputs).containsExactly(send(C, new RaftMessage.VoteReply(1, false, 0)));
   }
 
   @Test
@@ -131,7 +131,7 @@ class TrapsTest {
     ReplicaFixture voter = ReplicaFixture.follower(new VoteCast(3, B));
 
     assertThat(voter.receive(C, new RequestVote(3, at(9, 2), false)))
-        .containsExactly(send(C, new RaftMessage.VoteReply(3, false)));
+        .containsExactly(send(C, new RaftMessage.VoteReply(3, false, 0)));
   }
 
   @Test
@@ -140,7 +140,7 @@ class TrapsTest {
 
     follower.receive(B, append(3, at(1, 1), 0));
 
-    assertThat(follower.sync()).containsExactly(send(B, new AppendAccepted(3, 0, 1)));
+    assertThat(follower.sync()).containsExactly(send(B, new AppendAccepted(3, 0, 1, 0)));
   }
 
   @Test
@@ -247,7 +247,7 @@ class TrapsTest {
     List<Output> durable = alone.sync();
 
     assertThat(alone.only(ReadReady.class, asked)).isEmpty();
-    assertThat(durable).contains(new ReadReady(List.of(1L), 3));
+    assertThat(durable).contains(new ReadReady(List.of(1L), 3, Long.MIN_VALUE));
   }
 
   /** Half of an asymmetric partition: it is heard, and hears nobody. */
@@ -267,18 +267,18 @@ class TrapsTest {
     leader.read(1);
 
     List<Output> committed = leader.accept(B, 3);
-    List<Output> confirmed = leader.receive(B, new AppendAccepted(2, 1, 3));
+    List<Output> confirmed = leader.receive(B, new AppendAccepted(2, 1, 3, 0));
 
     assertThat(leader.only(Apply.class, committed).get(0).frames()).hasSize(3);
     assertThat(leader.only(ReadReady.class, committed)).isEmpty();
-    assertThat(confirmed).contains(new ReadReady(List.of(1L), 3));
+    assertThat(confirmed).contains(new ReadReady(List.of(1L), 3, Long.MIN_VALUE));
   }
 
   @Test
   void r33_nobody_is_told_of_a_leader_whose_term_is_not_durable() {
     ReplicaFixture candidate = ReplicaFixture.preCandidate(log(1));
     candidate.receive(B, new RaftMessage.PreVoteReply(1, 2, true));
-    candidate.receive(B, new RaftMessage.VoteReply(2, true));
+    candidate.receive(B, new RaftMessage.VoteReply(2, true, 0));
 
     assertThat(candidate.replica.role()).isEqualTo(RoleKind.CANDIDATE);
     assertThat(candidate.replica.leader()).isNotEqualTo(Optional.of(A));

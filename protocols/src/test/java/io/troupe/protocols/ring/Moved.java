@@ -10,17 +10,20 @@ final class Moved {
 
   static List<NodeId> by(Move move, List<NodeId> row) {
     List<NodeId> result = new ArrayList<>(row);
-    if (move instanceof Move.MoveReplica moved) {
-      require(!row.contains(moved.to()) && row.contains(moved.from()), move, row);
-      result.set(row.indexOf(moved.from()), moved.to());
-    } else if (move instanceof Move.AddReplica added) {
-      require(!row.contains(added.to()), move, row);
-      result.add(added.to());
-    } else if (move instanceof Move.RemoveReplica removed) {
-      require(result.remove(removed.from()), move, row);
-    } else if (move instanceof Move.MoveLeader led) {
-      require(!led.from().equals(led.to()) && result.remove(led.to()), move, row);
-      result.add(0, led.to());
+    switch (move) {
+      case Move.MoveReplica moved -> {
+        require(!row.contains(moved.to()) && row.contains(moved.from()), move, row);
+        result.set(row.indexOf(moved.from()), moved.to());
+      }
+      case Move.AddReplica added -> {
+        require(!row.contains(added.to()), move, row);
+        result.add(added.to());
+      }
+      case Move.RemoveReplica removed -> require(result.remove(removed.from()), move, row);
+      case Move.MoveLeader led -> {
+        require(!led.from().equals(led.to()) && result.remove(led.to()), move, row);
+        result.add(0, led.to());
+      }
     }
     return result;
   }

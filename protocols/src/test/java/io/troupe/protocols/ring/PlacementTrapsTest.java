@@ -67,7 +67,7 @@ class PlacementTrapsTest {
 
     assertThat(plan.report().findings()).contains(new TooFewMembers(3, 2));
     assertThat(racks.report().findings()).contains(new TooFewRacks(3, 2, 2));
-    assertThat(PLANNER.first(named("a@x", "b@y", "c@z")).report().isClean()).isTrue();
+    assertThat(PLANNER.first(named("a@x", "b@y", "c@z")).report().findings()).isEmpty();
   }
 
   /** Q = 256, N = 5 and no slack at all; 257 is the prime next to it. */

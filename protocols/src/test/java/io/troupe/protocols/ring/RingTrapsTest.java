@@ -30,7 +30,7 @@ class RingTrapsTest {
         HashRing.of(
             TokenHash.MURMUR3_X64_128, Members.equal(17), 8, (node, i) -> i % 4 == 0 ? 7 : i);
 
-    assertThat(ring.places()).isEqualTo(17 * 8);
+    assertThat(ring.virtualNodes()).hasSize(17 * 8);
     for (long token = 0; token < 10; token++) {
       assertThat(new HashSet<>(ring.preferenceList(token, 17))).hasSize(17);
       assertThat(ring.ownerOf(token)).isEqualTo(node("n00"));

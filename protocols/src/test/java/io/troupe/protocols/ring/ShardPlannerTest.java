@@ -108,7 +108,7 @@ class ShardPlannerTest {
 
     ShardPlan plan = checked(left, PLANNER.next(left, five));
 
-    assertThat(plan.report().isClean()).isTrue();
+    assertThat(plan.report().findings()).isEmpty();
     assertThat(plan.table().replicas())
         .allSatisfy(row -> assertThat(row).hasSameElementsAs(nodes("n00", "n01", "n02")));
   }
@@ -221,28 +221,6 @@ class ShardPlannerTest {
 
     assertThat(wrong).isPositive();
     assertThat(plan.copies()).isEqualTo(wrong);
-  }
-
-  @Test
-  void the_diff_tells_what_changes_for_nodes_and_shards() {
-    ShardPlanner planner = new ShardPlanner(KeySpace.of(3), 2);
-    ShardTable table =
-        new ShardTable(
-            4, planner.keys(), List.of(nodes("a", "b"), nodes("b", "c"), nodes("c", "a")));
-
-    ShardPlan plan = planner.next(named("a", "b", "d"), table);
-
-    assertThat(plan.diff())
-        .isEqualTo(
-            """
-            epoch 4 -> 5: 2 of 6 replicas copied, 1 leaders moved
-              a: 2 -> 2 replicas, leads 1 -> 1
-              b: 2 -> 2 replicas, leads 1 -> 1
-              c: 2 -> 0 replicas, leads 1 -> 0
-              d: 0 -> 2 replicas, leads 0 -> 1
-            shard 1: b c -> b d
-            shard 2: c a -> d a
-            """);
   }
 
   @Test

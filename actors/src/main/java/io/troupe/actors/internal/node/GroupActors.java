@@ -92,7 +92,6 @@ final class GroupActors {
                 storage,
                 resources,
                 node.witness(),
-                node.compatibility(),
                 node.incarnations(),
                 replicaSettings.leases() ? node.support() : Promises.NONE,
                 copyNeeded,

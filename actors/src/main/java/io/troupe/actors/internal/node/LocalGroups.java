@@ -156,7 +156,7 @@ final class LocalGroups {
       ReplicaSettings replicaSettings,
       GroupActors.Factory factory) {
     GroupHandle<C, Q, R> handle =
-        new GroupHandle<>(group, replicaSettings, requestBytes, surroundings, node.compatibility());
+        new GroupHandle<>(group, replicaSettings, requestBytes, surroundings);
     groups.put(group.id(), handle);
     pending.register(handle.callers());
     begin(node, handle, factory);

@@ -106,7 +106,7 @@ public final class RoleActor<M, E> {
     @SuppressWarnings("ReferenceEquality") // an earlier event may equal the last
     public void persist(long write, List<E> events) {
       writesInFlight++;
-      E last = events.get(events.size() - 1);
+      E last = events.getLast();
       persistAllAsync(
           events,
           event -> {

@@ -3,8 +3,12 @@ package io.troupe.actors.internal.paxos;
 import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.transport.Recipient;
+import io.troupe.actors.internal.wire.ActorMessage;
+import io.troupe.actors.internal.wire.ClientReply;
+import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.PaxosItem;
+import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.actors.internal.wire.RegisterItem;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.paxos.PaxosInput;
@@ -49,14 +53,15 @@ public final class RoleMail implements Recipient {
 
   @Override
   public void receive(NodeId from, Item item) {
-    if (item instanceof PaxosItem synod) {
-      deliver(synod.message().receivers(), new PaxosInput.Received(from, synod.message()));
-    } else if (item instanceof RegisterItem register) {
-      deliver(
-          List.of(register.message().receiver()),
-          new RegisterInput.Received(from, register.message()));
-    } else {
-      throw new IllegalArgumentException("not a Paxos message: " + item);
+    switch (item) {
+      case PaxosItem synod ->
+          deliver(synod.message().receivers(), new PaxosInput.Received(from, synod.message()));
+      case RegisterItem register ->
+          deliver(
+              List.of(register.message().receiver()),
+              new RegisterInput.Received(from, register.message()));
+      case RaftItem _, ClientRequest _, ClientReply _, ActorMessage _ ->
+          throw new IllegalArgumentException("not a Paxos message: " + item);
     }
   }
 

@@ -20,9 +20,4 @@ public record ActorMessage(String path, int serializer, String manifest, Bytes m
   public Addressee addressee() {
     return Addressee.SYSTEM_ACTORS;
   }
-
-  @Override
-  public <R> R accept(Handler<R> handler) {
-    return handler.onActorMessage(this);
-  }
 }

@@ -4,18 +4,11 @@ import io.troupe.actors.internal.wire.format.WireFormatException;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The outcome of a client's request as it travels between nodes: the reply still in bytes. */
 public sealed interface CarriedOutcome {
   /** Upper bound of the bytes that reply and texts take. */
   int payloadBytesAtMost();
-
-  /** Calls the one function for the kind of this outcome. */
-  <R> R match(
-      Function<Committed, R> committed,
-      Function<Rejected, R> rejected,
-      Function<Unknown, R> unknown);
 
   /**
    * A write took effect at {@code index}, or a read saw the state at {@code index}.
@@ -34,14 +27,6 @@ public sealed interface CarriedOutcome {
     public int payloadBytesAtMost() {
       return reply.size();
     }
-
-    @Override
-    public <R> R match(
-        Function<Committed, R> committed,
-        Function<Rejected, R> rejected,
-        Function<Unknown, R> unknown) {
-      return committed.apply(this);
-    }
   }
 
   /**
@@ -55,14 +40,6 @@ public sealed interface CarriedOutcome {
     public int payloadBytesAtMost() {
       return utf8BytesAtMost(text);
     }
-
-    @Override
-    public <R> R match(
-        Function<Committed, R> committed,
-        Function<Rejected, R> rejected,
-        Function<Unknown, R> unknown) {
-      return rejected.apply(this);
-    }
   }
 
   /**
@@ -74,14 +51,6 @@ public sealed interface CarriedOutcome {
     @Override
     public int payloadBytesAtMost() {
       return utf8BytesAtMost(text);
-    }
-
-    @Override
-    public <R> R match(
-        Function<Committed, R> committed,
-        Function<Rejected, R> rejected,
-        Function<Unknown, R> unknown) {
-      return unknown.apply(this);
     }
   }
 

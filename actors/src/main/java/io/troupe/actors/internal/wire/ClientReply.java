@@ -18,9 +18,4 @@ public record ClientReply(long requestId, GroupId group, CarriedOutcome outcome)
   public Addressee addressee() {
     return Addressee.group(group);
   }
-
-  @Override
-  public <R> R accept(Handler<R> handler) {
-    return handler.onReply(this);
-  }
 }

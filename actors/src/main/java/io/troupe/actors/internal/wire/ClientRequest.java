@@ -34,9 +34,4 @@ public record ClientRequest(long requestId, GroupId group, Kind kind, Bytes comm
   public Addressee addressee() {
     return Addressee.group(group);
   }
-
-  @Override
-  public <R> R accept(Handler<R> handler) {
-    return handler.onRequest(this);
-  }
 }

@@ -15,22 +15,4 @@ public sealed interface Item extends io.troupe.actors.wire.Item
 
   /** Returns to whom on the receiving node it goes. */
   Addressee addressee();
-
-  /** Calls the one matching method of {@code handler}. */
-  <R> R accept(Handler<R> handler);
-
-  /** One method for each item. */
-  interface Handler<R> {
-    R onRaft(RaftItem item);
-
-    R onRequest(ClientRequest item);
-
-    R onReply(ClientReply item);
-
-    R onPaxos(PaxosItem item);
-
-    R onRegister(RegisterItem item);
-
-    R onActorMessage(ActorMessage item);
-  }
 }

@@ -61,9 +61,4 @@ public record PaxosItem(GroupId synod, PaxosMessage message) implements Item {
   public Addressee addressee() {
     return Addressee.synod(synod);
   }
-
-  @Override
-  public <R> R accept(Handler<R> handler) {
-    return handler.onPaxos(this);
-  }
 }

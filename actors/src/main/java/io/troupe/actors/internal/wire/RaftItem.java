@@ -28,9 +28,4 @@ public record RaftItem(GroupId group, RaftHeader header, RaftMessage message) im
   public Addressee addressee() {
     return Addressee.group(group);
   }
-
-  @Override
-  public <R> R accept(Handler<R> handler) {
-    return handler.onRaft(this);
-  }
 }

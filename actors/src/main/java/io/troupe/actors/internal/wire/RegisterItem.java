@@ -40,25 +40,19 @@ public record RegisterItem(GroupId register, RegisterMessage message) implements
   }
 
   private int valueBytes() {
-    if (message instanceof Promise promise) {
-      return promise.lastAccepted().proposal().map(it -> it.value().sizeBytes()).orElse(0);
-    }
-    if (message instanceof Introduce introduce) {
-      return bytesOf(introduce.who(), introduce.after());
-    } else if (message instanceof Introduced introduced) {
-      return PaxosItem.bytesOf(introduced.who())
-          + introduced.held().map(RegisterItem::bytesOf).orElse(0);
-    }
-    return message instanceof Accept accept ? accept.proposal().value().sizeBytes() : 0;
+    return switch (message) {
+      case Accept accept -> accept.proposal().value().sizeBytes();
+      case Promise promise ->
+          promise.lastAccepted().proposal().map(it -> it.value().sizeBytes()).orElse(0);
+      case RegisterMessage.OfKey _ -> 0;
+      case Introduce(var who, var after) -> bytesOf(who, after);
+      case Introduced(var who, var held) ->
+          PaxosItem.bytesOf(who) + held.map(RegisterItem::bytesOf).orElse(0);
+    };
   }
 
   @Override
   public Addressee addressee() {
     return Addressee.register(register);
-  }
-
-  @Override
-  public <R> R accept(Handler<R> handler) {
-    return handler.onRegister(this);
   }
 }

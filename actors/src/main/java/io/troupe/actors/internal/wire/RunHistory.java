@@ -98,7 +98,7 @@ public record RunHistory(
     }
     Run last = other.runs.get(other.runs.size() - 1);
     boolean isBeforeList =
-        runs.size() == MAX_RUNS && last.incarnation() < runs.get(0).incarnation();
+        runs.size() == MAX_RUNS && last.incarnation() < runs.getFirst().incarnation();
     return last.incarnation() > settled
         && !isBeforeList
         && countOf(last.incarnation()) < last.count();

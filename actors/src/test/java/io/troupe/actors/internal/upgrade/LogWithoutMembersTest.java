@@ -72,7 +72,7 @@ class LogWithoutMembersTest {
         group.commitOnAll();
         if (random.nextBoolean()) {
           long index = replica.commitIndex();
-          group.give(node, new RaftInput.SnapshotTaken(replica.log().before(index + 1)));
+          group.give(node, new RaftInput.SnapshotTaken(replica.log().before(index + 1), 0));
           group.give(node, new RaftInput.ShortenLog(random.nextInt(200)));
         }
       }
@@ -99,7 +99,7 @@ class LogWithoutMembersTest {
       assertThat(newLog).as("the name of a new log with old entries").isGreaterThan(1);
       change(
           group,
-          new RaftInput.ChangeMembers(1, List.of(), Optional.of(lost)),
+          new RaftInput.ChangeMembers(1, List.of(), Optional.of(lost), List.of()),
           members -> members.logOf(lost) == newLog);
       group.running.remove(group.byLength.get(0));
       group.commitOnAll();
@@ -115,7 +115,7 @@ class LogWithoutMembersTest {
 
       change(
           group,
-          new RaftInput.ChangeMembers(1, all, Optional.empty()),
+          new RaftInput.ChangeMembers(1, all, Optional.empty(), List.of()),
           members -> members.voters().equals(all));
 
       assertThat(

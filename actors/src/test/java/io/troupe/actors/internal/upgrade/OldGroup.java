@@ -8,6 +8,7 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.CatchUpPermit;
 import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output;
@@ -131,7 +132,8 @@ final class OldGroup {
             true,
             state,
             random,
-            Promises.NONE);
+            Promises.NONE,
+            CatchUpPermit.ALWAYS);
     network.removeIf(delivery -> delivery.to().equals(node));
     running.put(node, replica);
     carryOut(node, replica, replica.start(++incarnation, nowNanos));

@@ -250,7 +250,8 @@ class RoundTripPropertyTest {
         frames.add(frame);
         next = frame.lastIndex() + 1;
       }
-      return new RaftMessage.AppendEntries(prev.term(), prev, frames, counter(0), counter(0));
+      return new RaftMessage.AppendEntries(
+          prev.term(), prev, frames, counter(0), counter(0), false);
     }
 
     private RaftMessage installSnapshot() {

@@ -242,12 +242,13 @@ public final class Samples {
     messages.put("RequestPreVote-of-empty-log", new RequestPreVote(0, LogPosition.ORIGIN));
     messages.put("PreVoteReply", new PreVoteReply(7, 8, true));
     messages.put("RequestVote", new RequestVote(7, POSITION, true));
-    messages.put("VoteReply", new VoteReply(7, true));
-    messages.put("VoteReply-no", new VoteReply(7, false));
+    messages.put("VoteReply", new VoteReply(7, true, 0));
+    messages.put("VoteReply-no", new VoteReply(7, false, 0));
     messages.put(
-        "AppendEntries", new AppendEntries(7, POSITION, List.of(COMMANDS, NO_OP), 999, 41));
-    messages.put("AppendEntries-heartbeat", new AppendEntries(7, POSITION, List.of(), 999, 42));
-    messages.put("AppendAccepted", new AppendAccepted(7, 41, 1_000_000_011));
+        "AppendEntries", new AppendEntries(7, POSITION, List.of(COMMANDS, NO_OP), 999, 41, false));
+    messages.put(
+        "AppendEntries-heartbeat", new AppendEntries(7, POSITION, List.of(), 999, 42, false));
+    messages.put("AppendAccepted", new AppendAccepted(7, 41, 1_000_000_011, 0));
     messages.put("AppendRejected", new AppendRejected(7, 41, 500, new LogPosition(3, 400)));
     messages.put(
         "InstallSnapshot",

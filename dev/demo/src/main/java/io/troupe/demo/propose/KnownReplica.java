@@ -67,15 +67,16 @@ final class KnownReplica {
   }
 
   void persist(LogEvent event) {
-    if (event instanceof LogEvent.TermStarted started) {
-      enter(started.term());
-    } else if (event instanceof LogEvent.VoteCast vote) {
-      enter(vote.term());
-      votedFor = vote.candidate();
-    } else if (event instanceof LogEvent.FrameAppended appended) {
-      log.put(appended.frame().firstIndex(), appended.frame());
-    } else if (event instanceof LogEvent.SuffixTruncated truncated) {
-      log.tailMap(truncated.fromIndex(), true).clear();
+    switch (event) {
+      case LogEvent.TermStarted started -> enter(started.term());
+      case LogEvent.VoteCast vote -> {
+        enter(vote.term());
+        votedFor = vote.candidate();
+      }
+      case LogEvent.FrameAppended appended ->
+          log.put(appended.frame().firstIndex(), appended.frame());
+      case LogEvent.SuffixTruncated truncated -> log.tailMap(truncated.fromIndex(), true).clear();
+      case LogEvent.Started _, LogEvent.LogCompacted _, LogEvent.SnapshotInstalled _ -> {}
     }
   }
 

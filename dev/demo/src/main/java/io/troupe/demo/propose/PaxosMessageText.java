@@ -12,33 +12,42 @@ import io.troupe.protocols.paxos.PaxosMessage;
 import io.troupe.protocols.paxos.Proposal;
 
 /** Puts a message of Paxos into words, and decides how much it matters to its receiver. */
-final class PaxosMessageText implements PaxosMessage.Handler {
+final class PaxosMessageText {
   private final NodeId from;
   private final NodeId to;
   private final KnownNode sender;
   private final KnownNode receiver;
-  private MessageText text;
 
-  private PaxosMessageText(
-      NodeId from, NodeId to, KnownNode sender, KnownNode receiver, PaxosMessage message) {
+  private PaxosMessageText(NodeId from, NodeId to, KnownNode sender, KnownNode receiver) {
     this.from = from;
     this.to = to;
     this.sender = sender;
     this.receiver = receiver;
-    this.text = MessageText.of(message, "", "", Tone.PLAIN, Weight.NEWS);
   }
 
   static MessageText of(
       PaxosMessage message, NodeId from, NodeId to, KnownNode sender, KnownNode receiver) {
-    PaxosMessageText result = new PaxosMessageText(from, to, sender, receiver, message);
-    message.accept(result);
-    return result.text;
+    return new PaxosMessageText(from, to, sender, receiver).describe(message);
   }
 
-  @Override
-  public void onPrepare(PaxosMessage.Prepare message) {
+  private MessageText describe(PaxosMessage message) {
+    return switch (message) {
+      case PaxosMessage.Prepare prepare -> onPrepare(prepare);
+      case PaxosMessage.Promise promise -> onPromise(promise);
+      case PaxosMessage.Accept accept -> onAccept(accept);
+      case PaxosMessage.Accepted accepted -> onAccepted(accepted);
+      case PaxosMessage.Rejected rejected -> onRejected(rejected);
+      case PaxosMessage.Chosen told -> onChosen(told);
+      case PaxosMessage.Inquire inquire ->
+          MessageText.of(inquire, "what is chosen?", "what is chosen?", Tone.PLAIN, Weight.ROUTINE);
+      case PaxosMessage.Introduce _, PaxosMessage.Introduced _ ->
+          MessageText.of(message, "", "", Tone.PLAIN, Weight.NEWS);
+    };
+  }
+
+  private MessageText onPrepare(PaxosMessage.Prepare message) {
     String ballot = of(message.ballot());
-    say(
+    return MessageText.of(
         message,
         "prepare " + ballot,
         "prepare " + ballot + ": promise to accept nothing below it",
@@ -46,15 +55,14 @@ final class PaxosMessageText implements PaxosMessage.Handler {
         weight(message));
   }
 
-  @Override
-  public void onPromise(PaxosMessage.Promise message) {
+  private MessageText onPromise(PaxosMessage.Promise message) {
     String accepted =
         message
             .lastAccepted()
             .proposal()
             .map(it -> "I have accepted " + of(it))
             .orElse("I have accepted nothing");
-    say(
+    return MessageText.of(
         message,
         "promise " + of(message.ballot()),
         "I promise " + of(message.ballot()) + "; " + accepted,
@@ -62,9 +70,8 @@ final class PaxosMessageText implements PaxosMessage.Handler {
         weight(message));
   }
 
-  @Override
-  public void onAccept(PaxosMessage.Accept message) {
-    say(
+  private MessageText onAccept(PaxosMessage.Accept message) {
+    return MessageText.of(
         message,
         "accept " + of(message.proposal().value()),
         "accept " + of(message.proposal()),
@@ -72,9 +79,8 @@ final class PaxosMessageText implements PaxosMessage.Handler {
         weight(message));
   }
 
-  @Override
-  public void onAccepted(PaxosMessage.Accepted message) {
-    say(
+  private MessageText onAccepted(PaxosMessage.Accepted message) {
+    return MessageText.of(
         message,
         "accepted " + of(message.proposal().value()),
         "I have accepted " + of(message.proposal()),
@@ -82,9 +88,8 @@ final class PaxosMessageText implements PaxosMessage.Handler {
         receiver.isDone() ? Weight.ROUTINE : weight(message));
   }
 
-  @Override
-  public void onRejected(PaxosMessage.Rejected message) {
-    say(
+  private MessageText onRejected(PaxosMessage.Rejected message) {
+    return MessageText.of(
         message,
         "no: promised " + of(message.promised()),
         "no to " + of(message.ballot()) + ": I have promised " + of(message.promised()),
@@ -92,9 +97,8 @@ final class PaxosMessageText implements PaxosMessage.Handler {
         weight(message));
   }
 
-  @Override
-  public void onChosen(PaxosMessage.Chosen message) {
-    say(
+  private MessageText onChosen(PaxosMessage.Chosen message) {
+    return MessageText.of(
         message,
         of(message.proposal().value()) + " is chosen",
         of(message.proposal().value()) + " is chosen",
@@ -102,20 +106,11 @@ final class PaxosMessageText implements PaxosMessage.Handler {
         receiver.isDone() ? Weight.ROUTINE : weight(message));
   }
 
-  @Override
-  public void onInquire(PaxosMessage.Inquire message) {
-    say(message, "what is chosen?", "what is chosen?", Tone.PLAIN, Weight.ROUTINE);
-  }
-
   private Weight weight(PaxosMessage message) {
     if (receiver.hasReceived(from, message)) {
       return Weight.ROUTINE;
     }
     return sender.isNew(to, message) ? Weight.NEWS : Weight.REPEATED;
-  }
-
-  private void say(PaxosMessage message, String brief, String text, Tone tone, Weight weight) {
-    this.text = MessageText.of(message, brief, text, tone, weight);
   }
 
   /** Returns a ballot without its incarnation: no node restarts here. */

@@ -58,12 +58,11 @@ final class PaxosRecorder extends EventRecorder {
     if (input instanceof PaxosInput.Received received) {
       node(node).receive(received.from(), received.message());
     }
-    Outputs handler = new Outputs(node, role, input);
-    outputs.forEach(output -> output.accept(handler));
+    outputs.forEach(new Outputs(node, role, input)::record);
   }
 
   /** Records the outputs of one step. Messages are recorded when the network has them. */
-  private final class Outputs implements PaxosOutput.Handler, PaxosEvent.Handler {
+  private final class Outputs {
     private final NodeId node;
     private final PaxosRole role;
     private final PaxosInput input;
@@ -76,16 +75,33 @@ final class PaxosRecorder extends EventRecorder {
       this.known = node(node);
     }
 
-    @Override
-    public void onPersist(PaxosOutput.Persist output) {
+    void record(PaxosOutput output) {
+      switch (output) {
+        case PaxosOutput.Persist persist -> onPersist(persist);
+        case PaxosOutput.Send send -> onSend(send);
+        case PaxosOutput.Decided decided -> onDecided(decided);
+        case PaxosOutput.PhaseChanged changed -> onPhaseChanged(changed);
+        case PaxosOutput.Exhausted _ -> {} // the change of phase says it
+      }
+    }
+
+    private void recordEvent(PaxosEvent event) {
+      switch (event) {
+        case PaxosEvent.Promised promised -> onPromised(promised);
+        case PaxosEvent.Accepted accepted -> onAccepted(accepted);
+        case PaxosEvent.RoundsReserved reserved -> onRoundsReserved(reserved);
+        case PaxosEvent.Restated _ -> {} // it repeats what was recorded
+      }
+    }
+
+    private void onPersist(PaxosOutput.Persist output) {
       for (PaxosEvent event : output.events()) {
-        event.accept(this);
+        recordEvent(event);
         known.persist(event);
       }
     }
 
-    @Override
-    public void onPromised(PaxosEvent.Promised event) {
+    private void onPromised(PaxosEvent.Promised event) {
       Ballot promised = known.journal().acceptor().promised();
       acted(
           node,
@@ -96,8 +112,7 @@ final class PaxosRecorder extends EventRecorder {
               : "above " + PaxosMessageText.of(promised) + ", which it has promised");
     }
 
-    @Override
-    public void onAccepted(PaxosEvent.Accepted event) {
+    private void onAccepted(PaxosEvent.Accepted event) {
       acted(
           node,
           Tone.PLAIN,
@@ -108,8 +123,7 @@ final class PaxosRecorder extends EventRecorder {
       onAcceptance.run();
     }
 
-    @Override
-    public void onRoundsReserved(PaxosEvent.RoundsReserved event) {
+    private void onRoundsReserved(PaxosEvent.RoundsReserved event) {
       acted(
           node,
           Tone.PLAIN,
@@ -117,13 +131,8 @@ final class PaxosRecorder extends EventRecorder {
           "durable before it is used, so no later life uses it again");
     }
 
-    /** Does nothing: it repeats what was recorded. */
-    @Override
-    public void onRestated(PaxosEvent.Restated event) {}
-
     /** Records a rejection by the node itself: it does not cross the network. */
-    @Override
-    public void onSend(PaxosOutput.Send output) {
+    private void onSend(PaxosOutput.Send output) {
       if (output.to().equals(node) && output.message() instanceof PaxosMessage.Rejected rejected) {
         acted(
             node,
@@ -133,8 +142,7 @@ final class PaxosRecorder extends EventRecorder {
       }
     }
 
-    @Override
-    public void onDecided(PaxosOutput.Decided output) {
+    private void onDecided(PaxosOutput.Decided output) {
       if (role == PaxosRole.LEARNER) {
         Bytes value = output.chosen().value();
         known.learn(value);
@@ -149,8 +157,7 @@ final class PaxosRecorder extends EventRecorder {
           : "a quorum has accepted " + PaxosMessageText.of(output.chosen().ballot());
     }
 
-    @Override
-    public void onPhaseChanged(PaxosOutput.PhaseChanged change) {
+    private void onPhaseChanged(PaxosOutput.PhaseChanged change) {
       boolean idle = known.phase() == Phase.IDLE;
       known.changePhase(change);
       String ballot = PaxosMessageText.of(change.ballot());
@@ -167,10 +174,6 @@ final class PaxosRecorder extends EventRecorder {
         case IDLE -> {}
       }
     }
-
-    /** Does nothing: the change of phase says it. */
-    @Override
-    public void onExhausted(PaxosOutput.Exhausted output) {}
 
     private void becomesProposing(String ballot) {
       Bytes value =

@@ -14,7 +14,7 @@ import io.troupe.protocols.raft.RaftMessage;
 import java.util.stream.Collectors;
 
 /** Puts a message of Raft into words. Says why, where an answer is no. */
-final class RaftMessageText implements RaftMessage.Handler<MessageText> {
+final class RaftMessageText {
   private final NodeId to;
   private final KnownReplica sender;
   private final KnownReplica receiver;
@@ -25,8 +25,29 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
     this.receiver = receiver;
   }
 
-  @Override
-  public MessageText onRequestPreVote(RaftMessage.RequestPreVote message) {
+  MessageText describe(RaftMessage message) {
+    return switch (message) {
+      case RaftMessage.AppendEntries request -> onAppendEntries(request);
+      case RaftMessage.InstallSnapshot request -> onInstallSnapshot(request);
+      case RaftMessage.RequestPreVote request -> onRequestPreVote(request);
+      case RaftMessage.RequestVote request -> onRequestVote(request);
+      case RaftMessage.TimeoutNow request ->
+          MessageText.of(
+              request,
+              "stand now",
+              "I hand over: stand for election at once",
+              Tone.PLAIN,
+              Weight.NEWS);
+      case RaftMessage.PreVoteReply reply -> onPreVoteReply(reply);
+      case RaftMessage.VoteReply reply -> onVoteReply(reply);
+      case RaftMessage.AppendAccepted reply -> onAppendAccepted(reply);
+      case RaftMessage.AppendRejected reply -> onAppendRejected(reply);
+      case RaftMessage.SnapshotChunkAccepted reply -> onSnapshotChunkAccepted(reply);
+      case RaftMessage.KeepLog advice -> onKeepLog(advice);
+    };
+  }
+
+  private MessageText onRequestPreVote(RaftMessage.RequestPreVote message) {
     return MessageText.of(
         message,
         "would you? term " + (message.term() + 1),
@@ -35,16 +56,14 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
         weight(message));
   }
 
-  @Override
-  public MessageText onPreVoteReply(RaftMessage.PreVoteReply message) {
+  private MessageText onPreVoteReply(RaftMessage.PreVoteReply message) {
     return message.granted()
         ? MessageText.of(message, "I would", "I would", Tone.GOOD, weight(message))
         : MessageText.of(
             message, "I would not", "I would not: " + whyNot(true), Tone.BAD, weight(message));
   }
 
-  @Override
-  public MessageText onRequestVote(RaftMessage.RequestVote message) {
+  private MessageText onRequestVote(RaftMessage.RequestVote message) {
     return MessageText.of(
         message,
         "vote for me, term " + message.term(),
@@ -57,8 +76,7 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
         weight(message));
   }
 
-  @Override
-  public MessageText onVoteReply(RaftMessage.VoteReply message) {
+  private MessageText onVoteReply(RaftMessage.VoteReply message) {
     return message.granted()
         ? MessageText.of(
             message,
@@ -84,8 +102,7 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
     return "term " + sender.term() + " has begun";
   }
 
-  @Override
-  public MessageText onAppendEntries(RaftMessage.AppendEntries message) {
+  private MessageText onAppendEntries(RaftMessage.AppendEntries message) {
     boolean commits = sender.isNewCommit(to, message.commit());
     String committed = commits ? "committed up to " + message.commit() : "";
     if (message.frames().isEmpty()) {
@@ -108,8 +125,7 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
         Weight.NEWS);
   }
 
-  @Override
-  public MessageText onAppendAccepted(RaftMessage.AppendAccepted message) {
+  private MessageText onAppendAccepted(RaftMessage.AppendAccepted message) {
     return MessageText.of(
         message,
         "I have up to " + message.match(),
@@ -118,8 +134,7 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
         sender.isNewMatch(to, message.match()) ? Weight.NEWS : Weight.ROUTINE);
   }
 
-  @Override
-  public MessageText onAppendRejected(RaftMessage.AppendRejected message) {
+  private MessageText onAppendRejected(RaftMessage.AppendRejected message) {
     return receiver.term() < message.term()
         ? MessageText.of(
             message,
@@ -135,8 +150,7 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
             Weight.NEWS);
   }
 
-  @Override
-  public MessageText onInstallSnapshot(RaftMessage.InstallSnapshot message) {
+  private MessageText onInstallSnapshot(RaftMessage.InstallSnapshot message) {
     return MessageText.of(
         message,
         "snapshot at " + message.file().position(),
@@ -145,8 +159,7 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
         Weight.NEWS);
   }
 
-  @Override
-  public MessageText onSnapshotChunkAccepted(RaftMessage.SnapshotChunkAccepted message) {
+  private MessageText onSnapshotChunkAccepted(RaftMessage.SnapshotChunkAccepted message) {
     return MessageText.of(
         message,
         "have " + message.nextOffset() + " B",
@@ -155,14 +168,7 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
         Weight.NEWS);
   }
 
-  @Override
-  public MessageText onTimeoutNow(RaftMessage.TimeoutNow message) {
-    return MessageText.of(
-        message, "stand now", "I hand over: stand for election at once", Tone.PLAIN, Weight.NEWS);
-  }
-
-  @Override
-  public MessageText onKeepLog(RaftMessage.KeepLog message) {
+  private MessageText onKeepLog(RaftMessage.KeepLog message) {
     String meaning = "a member needs the log behind entry " + message.index();
     return MessageText.of(message, "keep the log", meaning, Tone.PLAIN, Weight.NEWS);
   }

@@ -52,7 +52,7 @@ final class RaftRecorder extends EventRecorder {
   MessageText text(NodeId from, NodeId to, Item item) {
     return switch (item) {
       case RaftItem raft ->
-          raft.message().accept(new RaftMessageText(to, replica(from), replica(to)));
+          new RaftMessageText(to, replica(from), replica(to)).describe(raft.message());
       case ClientRequest request -> {
         String text =
             "you lead: write \"" + new String(request.command().sharedArray(), UTF_8) + "\"";
@@ -61,12 +61,11 @@ final class RaftRecorder extends EventRecorder {
       case ClientReply reply -> {
         boolean good = reply.outcome() instanceof CarriedOutcome.Committed;
         String text =
-            reply
-                .outcome()
-                .match(
-                    committed -> "committed as entry " + committed.index(),
-                    rejected -> "rejected: " + rejected.text(),
-                    unknown -> "unknown: " + unknown.text());
+            switch (reply.outcome()) {
+              case CarriedOutcome.Committed committed -> "committed as entry " + committed.index();
+              case CarriedOutcome.Rejected rejected -> "rejected: " + rejected.text();
+              case CarriedOutcome.Unknown unknown -> "unknown: " + unknown.text();
+            };
         yield MessageText.of(reply, text, text, good ? Tone.GOOD : Tone.BAD, Weight.NEWS);
       }
       default -> throw new IllegalStateException("a Raft group does not send this: " + item);
@@ -76,35 +75,49 @@ final class RaftRecorder extends EventRecorder {
   @Override
   public void stepped(NodeId node, RaftInput input, List<Output> outputs) {
     for (Output output : outputs) {
-      if (output instanceof Output.Persist persist) {
-        persist.events().forEach(event -> persist(node, event));
-      } else if (output instanceof Output.Apply apply) {
-        apply.frames().forEach(frame -> apply(node, frame));
-      } else if (output instanceof Output.RoleChanged change) {
-        changeRole(node, change);
-      } else if (output instanceof Output.ProposalAppended) {
-        onProposal.run();
+      switch (output) {
+        case Output.Persist persist -> persist.events().forEach(event -> persist(node, event));
+        case Output.Apply apply -> apply.frames().forEach(frame -> apply(node, frame));
+        case Output.RoleChanged change -> changeRole(node, change);
+        case Output.ProposalAppended _ -> onProposal.run();
+        case Output.Send _,
+            Output.SendSnapshotChunk _,
+            Output.RestoreSnapshot _,
+            Output.TakeSnapshot _,
+            Output.StoreSnapshotChunk _,
+            Output.ProposalRefused _,
+            Output.ReadReady _,
+            Output.ReadRefused _,
+            Output.MembersCommitted _,
+            Output.OtherGroup _,
+            Output.EntriesLost _ -> {}
       }
     }
   }
 
   private void persist(NodeId node, LogEvent event) {
     replica(node).persist(event);
-    if (event instanceof LogEvent.VoteCast vote) {
-      boolean itself = vote.candidate().equals(node);
-      acted(
-          node,
-          Tone.PLAIN,
-          "votes for " + (itself ? "itself" : vote.candidate()) + " in term " + vote.term(),
-          itself ? "" : "the first to ask in this term, with a log as long as its own or longer");
-    } else if (event instanceof LogEvent.FrameAppended appended) {
-      acted(node, Tone.PLAIN, "persists " + RaftMessageText.of(appended.frame()), "");
-    } else if (event instanceof LogEvent.SuffixTruncated truncated) {
-      acted(
-          node,
-          Tone.BAD,
-          "drops its entries from " + truncated.fromIndex() + " on",
-          "the leader has others there; they were never committed");
+    switch (event) {
+      case LogEvent.VoteCast vote -> {
+        boolean itself = vote.candidate().equals(node);
+        acted(
+            node,
+            Tone.PLAIN,
+            "votes for " + (itself ? "itself" : vote.candidate()) + " in term " + vote.term(),
+            itself ? "" : "the first to ask in this term, with a log as long as its own or longer");
+      }
+      case LogEvent.FrameAppended appended ->
+          acted(node, Tone.PLAIN, "persists " + RaftMessageText.of(appended.frame()), "");
+      case LogEvent.SuffixTruncated truncated ->
+          acted(
+              node,
+              Tone.BAD,
+              "drops its entries from " + truncated.fromIndex() + " on",
+              "the leader has others there; they were never committed");
+      case LogEvent.Started _,
+          LogEvent.TermStarted _,
+          LogEvent.LogCompacted _,
+          LogEvent.SnapshotInstalled _ -> {}
     }
   }
 

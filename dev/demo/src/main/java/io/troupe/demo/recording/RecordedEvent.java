@@ -8,54 +8,19 @@ import java.util.List;
 public sealed interface RecordedEvent {
   long atNanos();
 
-  /** Calls the one matching method of {@code handler}. */
-  <R> R accept(Handler<R> handler);
-
-  /** One method for each kind of event. */
-  interface Handler<R> {
-    R onSent(Sent event);
-
-    R onDelivered(Delivered event);
-
-    R onLost(Lost event);
-
-    R onRoleChanged(RoleChanged event);
-
-    R onActed(Acted event);
-
-    R onFault(Fault event);
-
-    R onSkipped(Skipped event);
-  }
-
   /**
    * A message was sent.
    *
    * @param message its number in the recording
    */
   record Sent(long atNanos, long message, String from, String to, MessageText text)
-      implements RecordedEvent {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onSent(this);
-    }
-  }
+      implements RecordedEvent {}
 
   /** A message arrived. */
-  record Delivered(long atNanos, long message) implements RecordedEvent {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onDelivered(this);
-    }
-  }
+  record Delivered(long atNanos, long message) implements RecordedEvent {}
 
   /** A message was lost on its way. */
-  record Lost(long atNanos, long message, String why) implements RecordedEvent {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onLost(this);
-    }
-  }
+  record Lost(long atNanos, long message, String why) implements RecordedEvent {}
 
   /**
    * A node took another role.
@@ -63,21 +28,11 @@ public sealed interface RecordedEvent {
    * @param what the role, e.g. "leads term 2"
    */
   record RoleChanged(long atNanos, String node, RoleLevel level, String what, String why)
-      implements RecordedEvent {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onRoleChanged(this);
-    }
-  }
+      implements RecordedEvent {}
 
   /** A node did something alone: it voted, promised, wrote or learned. */
   record Acted(long atNanos, String node, Tone tone, String what, String why)
-      implements RecordedEvent {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onActed(this);
-    }
-  }
+      implements RecordedEvent {}
 
   /**
    * A fault happened, or ended.
@@ -89,19 +44,10 @@ public sealed interface RecordedEvent {
     public Fault {
       nodes = List.copyOf(nodes);
     }
-
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onFault(this);
-    }
   }
 
   /** Only routine messages were sent for a while, and a {@link ShortRecording} leaves them out. */
   record Skipped(long atNanos, long untilNanos, int messages, int lost) implements RecordedEvent {
-    @Override
-    public <R> R accept(Handler<R> handler) {
-      return handler.onSkipped(this);
-    }
 
     @Override
     public String toString() {

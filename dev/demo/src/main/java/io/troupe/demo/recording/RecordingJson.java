@@ -21,11 +21,10 @@ public final class RecordingJson {
    */
   public static List<String> of(Recording recording) {
     List<String> lines = new ArrayList<>();
-    VersionOneFields older = new VersionOneFields();
     lines.add(merged(begin(recording), VersionOneFields.ofBegin(recording)));
     recording
         .events()
-        .forEach(event -> lines.add(merged(JSON.valueToTree(event), event.accept(older))));
+        .forEach(event -> lines.add(merged(JSON.valueToTree(event), VersionOneFields.of(event))));
     lines.add(
         merged(
             end(JSON.createObjectNode().put("event", "End"), recording), VersionOneFields.ofEnd()));
@@ -38,9 +37,8 @@ public final class RecordingJson {
    */
   public static List<String> ofVersionOne(Recording recording) {
     List<String> lines = new ArrayList<>();
-    VersionOneFields fields = new VersionOneFields();
     lines.add(VersionOneFields.ofBegin(recording).toString());
-    recording.events().forEach(event -> lines.add(event.accept(fields).toString()));
+    recording.events().forEach(event -> lines.add(VersionOneFields.of(event).toString()));
     lines.add(end(VersionOneFields.ofEnd(), recording).toString());
     return lines;
   }

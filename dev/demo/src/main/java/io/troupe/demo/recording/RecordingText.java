@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Writes a recording for a terminal: a line for each message and for each other event. */
-public final class RecordingText implements RecordedEvent.Handler<Optional<String>> {
+public final class RecordingText {
   private final Recording recording;
   private final Ink ink;
   private final Deliveries deliveries;
@@ -26,7 +26,7 @@ public final class RecordingText implements RecordedEvent.Handler<Optional<Strin
     text.append(ink.bold(recording.title())).append('\n');
     text.append(ink.faint(recording.conditions())).append("\n\n");
     ShortRecording.of(recording, withRoutine)
-        .forEach(event -> event.accept(lines).ifPresent(line -> text.append(line).append('\n')));
+        .forEach(event -> lines.line(event).ifPresent(line -> text.append(line).append('\n')));
     recording.results().forEach(table -> text.append(table.toText(ink)));
     String verdict = recording.verdict();
     text.append('\n').append(recording.good() ? ink.good(verdict) : ink.bad(verdict)).append('\n');
@@ -51,8 +51,21 @@ public final class RecordingText implements RecordedEvent.Handler<Optional<Strin
     return why.isEmpty() ? what : what + ": " + why;
   }
 
-  @Override
-  public Optional<String> onSent(Sent event) {
+  /** Returns the line of an event. The end of a message stands in the line that sends it. */
+  private Optional<String> line(RecordedEvent event) {
+    return switch (event) {
+      case Sent sent -> onSent(sent);
+      case RecordedEvent.RoleChanged changed -> onRoleChanged(changed);
+      case RecordedEvent.Acted acted -> onActed(acted);
+      case RecordedEvent.Fault fault ->
+          Optional.of(time(fault) + ink.bold(ink.bad("### " + fault.what() + " ###")));
+      case RecordedEvent.Skipped skipped ->
+          Optional.of(ink.faint(time(skipped) + "        ... " + skipped));
+      case RecordedEvent.Delivered _, Lost _ -> Optional.empty();
+    };
+  }
+
+  private Optional<String> onSent(Sent event) {
     String text = event.text().text();
     Optional<Lost> lost = deliveries.lost(event.message());
     return Optional.of(
@@ -73,20 +86,7 @@ public final class RecordingText implements RecordedEvent.Handler<Optional<Strin
         .orElse(ink.faint("  (still on its way)"));
   }
 
-  /** Returns nothing: it stands in the line of the message. */
-  @Override
-  public Optional<String> onDelivered(RecordedEvent.Delivered event) {
-    return Optional.empty();
-  }
-
-  /** Returns nothing: it stands in the line of the message. */
-  @Override
-  public Optional<String> onLost(Lost event) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<String> onRoleChanged(RecordedEvent.RoleChanged event) {
+  private Optional<String> onRoleChanged(RecordedEvent.RoleChanged event) {
     String what = withReason(event.what(), event.why());
     String shown =
         switch (event.level()) {
@@ -97,8 +97,7 @@ public final class RecordingText implements RecordedEvent.Handler<Optional<Strin
     return Optional.of(time(event) + name(event.node()) + "== " + ink.bold(shown));
   }
 
-  @Override
-  public Optional<String> onActed(RecordedEvent.Acted event) {
+  private Optional<String> onActed(RecordedEvent.Acted event) {
     String what = withReason(event.what(), event.why());
     return Optional.of(time(event) + name(event.node()) + " * " + inTone(event.tone(), what));
   }
@@ -109,15 +108,5 @@ public final class RecordingText implements RecordedEvent.Handler<Optional<Strin
       case GOOD -> ink.good(text);
       case BAD -> ink.bad(text);
     };
-  }
-
-  @Override
-  public Optional<String> onFault(RecordedEvent.Fault event) {
-    return Optional.of(time(event) + ink.bold(ink.bad("### " + event.what() + " ###")));
-  }
-
-  @Override
-  public Optional<String> onSkipped(RecordedEvent.Skipped event) {
-    return Optional.of(ink.faint(time(event) + "        ... " + event));
   }
 }

@@ -16,7 +16,7 @@ import java.util.Map;
  * Each event has a row, so that busy moments have room. Longer pauses are drawn longer, up to a
  * bound.
  */
-final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
+final class SequenceDiagram {
   private static final double GUTTER = 74;
   private static final double COLUMN = 182;
   private static final double CLIENT_COLUMN = 120;
@@ -71,7 +71,7 @@ final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
   /** Returns the picture; routine messages are in it only if {@code withRoutine}. */
   static ContainerTag<?> picture(Recording recording, boolean withRoutine) {
     SequenceDiagram diagram = new SequenceDiagram(recording);
-    ShortRecording.of(recording, withRoutine).forEach(event -> event.accept(diagram));
+    ShortRecording.of(recording, withRoutine).forEach(diagram::draw);
     diagram.finish(new Deliveries(recording));
     ContainerTag<?> picture =
         Svg.picture(
@@ -141,9 +141,20 @@ final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
     texts.add(arrow.label());
   }
 
+  private void draw(RecordedEvent event) {
+    switch (event) {
+      case Sent sent -> onSent(sent);
+      case RecordedEvent.Delivered delivered -> onDelivered(delivered);
+      case RecordedEvent.Lost lost -> onLost(lost);
+      case RecordedEvent.RoleChanged changed -> onRoleChanged(changed);
+      case RecordedEvent.Acted acted -> onActed(acted);
+      case RecordedEvent.Fault fault -> onFault(fault);
+      case RecordedEvent.Skipped skipped -> onSkipped(skipped);
+    }
+  }
+
   /** Messages that a node sends at one moment begin at one point. */
-  @Override
-  public Boolean onSent(Sent event) {
+  private void onSent(Sent event) {
     if (!event.from().equals(lastSender) || event.atNanos() != lastSentNanos) {
       row(event.atNanos());
       lastSentY = y;
@@ -152,11 +163,9 @@ final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
     lastSender = event.from();
     lastSentNanos = event.atNanos();
     underWay.put(event.message(), new Start(event, lastSentY));
-    return true;
   }
 
-  @Override
-  public Boolean onDelivered(RecordedEvent.Delivered event) {
+  private void onDelivered(RecordedEvent.Delivered event) {
     Start start = underWay.remove(event.message());
     if (start != null) {
       long nanos = event.atNanos() - start.sent().atNanos();
@@ -173,11 +182,9 @@ final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
       y += BELOW_LABEL;
       lastSender = "";
     }
-    return true;
   }
 
-  @Override
-  public Boolean onLost(RecordedEvent.Lost event) {
+  private void onLost(RecordedEvent.Lost event) {
     Start start = underWay.remove(event.message());
     if (start != null) {
       if (event.atNanos() == start.sent().atNanos()) {
@@ -187,11 +194,9 @@ final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
       }
       arrow(start, "gone", "LOST: " + event.why());
     }
-    return true;
   }
 
-  @Override
-  public Boolean onRoleChanged(RecordedEvent.RoleChanged event) {
+  private void onRoleChanged(RecordedEvent.RoleChanged event) {
     row(event.atNanos());
     Lifeline lifeline = lifeline(event.node());
     lifeline.changesTo(event.level(), y).ifPresent(lines::add);
@@ -204,11 +209,9 @@ final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
             .with(
                 Svg.rectangle("pill", lifeline.x() - half, y - 10, 2 * half, 20).attr("rx", "10"),
                 Svg.text("pilltext", lifeline.x(), y + 4, "middle", text)));
-    return true;
   }
 
-  @Override
-  public Boolean onActed(RecordedEvent.Acted event) {
+  private void onActed(RecordedEvent.Acted event) {
     row(event.atNanos());
     double x = lifeline(event.node()).x();
     String why = event.why().isEmpty() ? "" : "\nwhy: " + event.why();
@@ -219,7 +222,6 @@ final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
             .with(
                 Svg.rectangle("dot", x - 4, y - 4, 8, 8),
                 Svg.text("brief", x + 10, y + 4, "start", shortened(event.what()))));
-    return true;
   }
 
   private static String shortened(String text) {
@@ -228,8 +230,7 @@ final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
         : text.substring(0, NOTE_CHARACTERS_MAX - 1) + "\u2026";
   }
 
-  @Override
-  public Boolean onFault(RecordedEvent.Fault event) {
+  private void onFault(RecordedEvent.Fault event) {
     row(event.atNanos());
     y += 6;
     if (event.kind() == FaultKind.SPLIT) {
@@ -246,15 +247,12 @@ final class SequenceDiagram implements RecordedEvent.Handler<Boolean> {
       texts.add(Svg.path("crash", "M" + corner + "l18 18m0 -18l-18 18"));
     }
     y += event.nodes().isEmpty() ? 6 : 24;
-    return true;
   }
 
-  @Override
-  public Boolean onSkipped(RecordedEvent.Skipped event) {
+  private void onSkipped(RecordedEvent.Skipped event) {
     y += SKIPPED_ROW;
     lastNanos = event.untilNanos();
     background.add(band("skipped", y - 17, 22));
     texts.add(middleText("skippedtext", y - 2, "\u2026 " + event + " \u2026"));
-    return true;
   }
 }

@@ -13,7 +13,9 @@ import io.troupe.demo.recording.RecordedEvent.Skipped;
 import java.util.Locale;
 
 /** The fields that each line of a recording has in version 1 of the JSON. */
-final class VersionOneFields implements RecordedEvent.Handler<ObjectNode> {
+final class VersionOneFields {
+  private VersionOneFields() {}
+
   static ObjectNode ofBegin(Recording recording) {
     ObjectNode json =
         line("story")
@@ -29,8 +31,19 @@ final class VersionOneFields implements RecordedEvent.Handler<ObjectNode> {
     return line("ending");
   }
 
-  @Override
-  public ObjectNode onSent(Sent event) {
+  static ObjectNode of(RecordedEvent event) {
+    return switch (event) {
+      case Sent sent -> onSent(sent);
+      case Delivered delivered -> line("delivered", delivered).put("message", delivered.message());
+      case Lost lost -> line("lost", lost).put("message", lost.message()).put("why", lost.why());
+      case RoleChanged changed -> onRoleChanged(changed);
+      case Acted acted -> onActed(acted);
+      case Fault fault -> onFault(fault);
+      case Skipped skipped -> line("skipped", skipped);
+    };
+  }
+
+  private static ObjectNode onSent(Sent event) {
     MessageText text = event.text();
     return line("sent", event)
         .put("message", event.message())
@@ -42,18 +55,7 @@ final class VersionOneFields implements RecordedEvent.Handler<ObjectNode> {
         .put("weight", lowerCase(text.weight()));
   }
 
-  @Override
-  public ObjectNode onDelivered(Delivered event) {
-    return line("delivered", event).put("message", event.message());
-  }
-
-  @Override
-  public ObjectNode onLost(Lost event) {
-    return line("lost", event).put("message", event.message()).put("why", event.why());
-  }
-
-  @Override
-  public ObjectNode onRoleChanged(RoleChanged event) {
+  private static ObjectNode onRoleChanged(RoleChanged event) {
     String part = event.level() == RoleLevel.TRIES ? "strives" : lowerCase(event.level());
     return line("became", event)
         .put("who", event.node())
@@ -62,24 +64,17 @@ final class VersionOneFields implements RecordedEvent.Handler<ObjectNode> {
         .put("why", event.why());
   }
 
-  @Override
-  public ObjectNode onActed(Acted event) {
+  private static ObjectNode onActed(Acted event) {
     return line("did", event)
         .put("who", event.node())
         .put("deed", event.what())
         .put("why", event.why());
   }
 
-  @Override
-  public ObjectNode onFault(Fault event) {
+  private static ObjectNode onFault(Fault event) {
     ObjectNode json = line(lowerCase(event.kind()), event);
     event.nodes().forEach(json.putArray("whom")::add);
     return json.put("text", event.what());
-  }
-
-  @Override
-  public ObjectNode onSkipped(Skipped event) {
-    return line("skipped", event);
   }
 
   private static ObjectNode line(String what, RecordedEvent event) {

@@ -19,47 +19,51 @@ final class RegisterCheck {
   }
 
   void writing(NodeId node, RegisterEvent event) {
-    if (event instanceof RegisterEvent.Promised promise) {
-      ballots.writing(node, promise.key(), promise.ballot(), promise.ballot(), event);
-    } else if (event instanceof RegisterEvent.Accepted accepted) {
-      Ballot ballot = accepted.proposal().ballot();
-      ballots.writing(node, accepted.key(), ballot, accepted.promised(), event);
+    switch (event) {
+      case RegisterEvent.Promised promise ->
+          ballots.writing(node, promise.key(), promise.ballot(), promise.ballot(), event);
+      case RegisterEvent.Accepted accepted -> {
+        Ballot ballot = accepted.proposal().ballot();
+        ballots.writing(node, accepted.key(), ballot, accepted.promised(), event);
+      }
+      case RegisterEvent.Erased _,
+          RegisterEvent.FloorRaised _,
+          RegisterEvent.StandingChanged _,
+          RegisterEvent.RoundsReserved _ -> {}
     }
   }
 
   void durable(NodeId node, RegisterEvent event) {
-    if (event instanceof RegisterEvent.Promised promise) {
-      ballots.durable(node, promise.key(), promise.ballot(), promise.ballot(), event);
-    } else if (event instanceof RegisterEvent.Accepted accepted) {
-      Ballot ballot = accepted.proposal().ballot();
-      ballots.durable(node, accepted.key(), ballot, accepted.promised(), event);
-      ballots.accepted(node, accepted.key(), ballot);
+    switch (event) {
+      case RegisterEvent.Promised promise ->
+          ballots.durable(node, promise.key(), promise.ballot(), promise.ballot(), event);
+      case RegisterEvent.Accepted accepted -> {
+        Ballot ballot = accepted.proposal().ballot();
+        ballots.durable(node, accepted.key(), ballot, accepted.promised(), event);
+        ballots.accepted(node, accepted.key(), ballot);
+      }
+      case RegisterEvent.Erased _,
+          RegisterEvent.FloorRaised _,
+          RegisterEvent.StandingChanged _,
+          RegisterEvent.RoundsReserved _ -> {}
     }
   }
 
   void sending(NodeId from, RegisterMessage sent) {
-    sent.accept(
-        new RegisterMessage.Handler() {
-          @Override
-          public void onPrepare(RegisterMessage.Prepare message) {
-            ballots.sendsPrepare(from, message.ballot());
-          }
-
-          @Override
-          public void onPromise(RegisterMessage.Promise message) {
-            ballots.sendsPromise(from, message.key(), message.ballot(), message);
-          }
-
-          @Override
-          public void onAccept(RegisterMessage.Accept message) {
-            Ballot ballot = message.proposal().ballot();
-            ballots.sendsAccept(from, message.key(), ballot, message.proposal().value(), message);
-          }
-
-          @Override
-          public void onAccepted(RegisterMessage.Accepted message) {
-            ballots.sendsAccepted(from, message.key(), message.ballot(), message);
-          }
-        });
+    switch (sent) {
+      case RegisterMessage.Prepare prepare -> ballots.sendsPrepare(from, prepare.ballot());
+      case RegisterMessage.Promise promise ->
+          ballots.sendsPromise(from, promise.key(), promise.ballot(), sent);
+      case RegisterMessage.Accept(var key, var proposal, _) ->
+          ballots.sendsAccept(from, key, proposal.ballot(), proposal.value(), sent);
+      case RegisterMessage.Accepted(var key, var ballot) ->
+          ballots.sendsAccepted(from, key, ballot, sent);
+      case RegisterMessage.Rejected _,
+          RegisterMessage.Refused _,
+          RegisterMessage.Erase _,
+          RegisterMessage.Erased _,
+          RegisterMessage.Introduce _,
+          RegisterMessage.Introduced _ -> {}
+    }
   }
 }

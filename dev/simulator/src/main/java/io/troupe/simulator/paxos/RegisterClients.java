@@ -82,18 +82,20 @@ final class RegisterClients {
   /** I21: the change was done that was asked for. */
   void finished(long id, ChangeOutcome outcome) {
     coverage.count(outcome.getClass().getSimpleName(), 1);
-    if (outcome instanceof Committed committed) {
-      Registers.Input input = history.input(id);
-      long before = decode(committed.before());
-      long after = decode(committed.after());
-      if (input.after(before) != after) {
-        throw new InvariantViolation("I21", input + " made " + after + " of " + before);
+    switch (outcome) {
+      case Committed committed -> {
+        Registers.Input input = history.input(id);
+        long before = decode(committed.before());
+        long after = decode(committed.after());
+        if (input.after(before) != after) {
+          throw new InvariantViolation("I21", input + " made " + after + " of " + before);
+        }
+        history.answered(id, before);
+        successes.add();
+        countDone(input, before, after);
       }
-      history.answered(id, before);
-      successes.add();
-      countDone(input, before, after);
-    } else if (outcome instanceof Rejected) {
-      history.refused(id);
+      case Rejected _ -> history.refused(id);
+      case ChangeOutcome.Unknown _ -> {}
     }
   }
 

@@ -97,37 +97,42 @@ final class RegisterLife extends PaxosLife<RegisterEvent, RegisterMessage> {
 
   private void step(SimulatedRole<RegisterInput, RegisterOutput> role, RegisterInput input) {
     Shell shell = new Shell(role);
-    step(role, input, output -> output.accept(shell));
+    step(role, input, shell::carryOut);
   }
 
-  private final class Shell implements RegisterOutput.Handler {
+  private final class Shell {
     private final SimulatedRole<RegisterInput, RegisterOutput> role;
 
     private Shell(SimulatedRole<RegisterInput, RegisterOutput> role) {
       this.role = role;
     }
 
-    @Override
-    public void onPersist(RegisterOutput.Persist output) {
+    void carryOut(RegisterOutput output) {
+      switch (output) {
+        case RegisterOutput.Send send -> onSend(send);
+        case RegisterOutput.Persist persist -> onPersist(persist);
+        case RegisterOutput.Finished finished -> onFinished(finished);
+        case RegisterOutput.PhaseChanged changed -> onPhaseChanged(changed);
+      }
+    }
+
+    private void onPersist(RegisterOutput.Persist output) {
       output.events().forEach(event -> setup.check().writing(node.id(), event));
       write(output.events(), () -> step(role, new RegisterInput.Persisted(output.write())));
     }
 
-    @Override
-    public void onSend(RegisterOutput.Send output) {
+    private void onSend(RegisterOutput.Send output) {
       setup.check().sending(node.id(), output.message());
       node.send(output.to(), output.message());
     }
 
-    @Override
-    public void onFinished(RegisterOutput.Finished output) {
+    private void onFinished(RegisterOutput.Finished output) {
       pending--;
       node.trace("finished", output);
       setup.clients().finished(output.id(), output.outcome());
     }
 
-    @Override
-    public void onPhaseChanged(RegisterOutput.PhaseChanged output) {
+    private void onPhaseChanged(RegisterOutput.PhaseChanged output) {
       node.trace("phase", output);
       count(output.phase().name());
       if (output.why().startsWith("finishes what it began")) {

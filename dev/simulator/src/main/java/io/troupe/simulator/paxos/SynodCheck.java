@@ -121,35 +121,26 @@ final class SynodCheck {
 
   void sending(NodeId from, SynodMessage sent) {
     int number = sent.decision();
-    sent.message()
-        .accept(
-            new PaxosMessage.Handler() {
-              @Override
-              public void onPrepare(PaxosMessage.Prepare message) {
-                ballots.sendsPrepare(from, message.ballot());
-              }
-
-              @Override
-              public void onPromise(PaxosMessage.Promise message) {
-                ballots.sendsPromise(from, number, message.ballot(), sent);
-              }
-
-              @Override
-              public void onAccept(PaxosMessage.Accept message) {
-                Proposal<Bytes> proposal = message.proposal();
-                ballots.sendsAccept(from, number, proposal.ballot(), proposal.value(), sent);
-                Decision decision = of(number);
-                decision.proposed.add(proposal);
-                if (decision.chosen != null) {
-                  refuseIfOther(number, decision.chosen, proposal);
-                }
-              }
-
-              @Override
-              public void onAccepted(PaxosMessage.Accepted message) {
-                ballots.sendsAccepted(from, number, message.proposal().ballot(), sent);
-              }
-            });
+    switch (sent.message()) {
+      case PaxosMessage.Prepare prepare -> ballots.sendsPrepare(from, prepare.ballot());
+      case PaxosMessage.Promise promise ->
+          ballots.sendsPromise(from, number, promise.ballot(), sent);
+      case PaxosMessage.Accept(Proposal<Bytes> proposal) -> {
+        ballots.sendsAccept(from, number, proposal.ballot(), proposal.value(), sent);
+        Decision decision = of(number);
+        decision.proposed.add(proposal);
+        if (decision.chosen != null) {
+          refuseIfOther(number, decision.chosen, proposal);
+        }
+      }
+      case PaxosMessage.Accepted(Proposal<Bytes> proposal) ->
+          ballots.sendsAccepted(from, number, proposal.ballot(), sent);
+      case PaxosMessage.Rejected _,
+          PaxosMessage.Chosen _,
+          PaxosMessage.Inquire _,
+          PaxosMessage.Introduce _,
+          PaxosMessage.Introduced _ -> {}
+    }
   }
 
   /** I21: checks a node's claim that a value is chosen. */

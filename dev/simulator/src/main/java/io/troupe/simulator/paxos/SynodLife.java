@@ -164,11 +164,11 @@ final class SynodLife extends PaxosLife<SynodEvent, SynodMessage> {
         throw new IllegalStateException("a node without the role " + name);
       }
       Shell shell = new Shell(this, name);
-      SynodLife.this.step(role, input, output -> output.accept(shell));
+      SynodLife.this.step(role, input, shell::carryOut);
     }
   }
 
-  private final class Shell implements PaxosOutput.Handler {
+  private final class Shell {
     private final Decision decision;
     private final PaxosRole role;
 
@@ -177,8 +177,18 @@ final class SynodLife extends PaxosLife<SynodEvent, SynodMessage> {
       this.role = role;
     }
 
-    @Override
-    public void onPersist(PaxosOutput.Persist output) {
+    void carryOut(PaxosOutput output) {
+      switch (output) {
+        case PaxosOutput.Send send -> onSend(send);
+        case PaxosOutput.Persist persist -> onPersist(persist);
+        case PaxosOutput.Decided decided -> onDecided(decided);
+        case PaxosOutput.PhaseChanged changed -> onPhaseChanged(changed);
+        case PaxosOutput.Exhausted exhausted ->
+            throw new IllegalStateException("no ballots left after " + exhausted.seen());
+      }
+    }
+
+    private void onPersist(PaxosOutput.Persist output) {
       List<SynodEvent> events = new ArrayList<>();
       for (PaxosEvent event : output.events()) {
         events.add(new SynodEvent(decision.number, event));
@@ -187,30 +197,22 @@ final class SynodLife extends PaxosLife<SynodEvent, SynodMessage> {
       write(events, () -> decision.step(role, new PaxosInput.Persisted(output.write())));
     }
 
-    @Override
-    public void onSend(PaxosOutput.Send output) {
+    private void onSend(PaxosOutput.Send output) {
       SynodMessage message = new SynodMessage(decision.number, output.message());
       check.sending(node.id(), message);
       node.send(output.to(), message);
     }
 
-    @Override
-    public void onDecided(PaxosOutput.Decided output) {
+    private void onDecided(PaxosOutput.Decided output) {
       decision.known = true;
       node.trace("decided", new About(decision.number, output.chosen()));
       check.reported(node.id(), decision.number, output.chosen());
     }
 
-    @Override
-    public void onPhaseChanged(PaxosOutput.PhaseChanged output) {
+    private void onPhaseChanged(PaxosOutput.PhaseChanged output) {
       decision.phase = output.phase();
       node.world().coverage().count(output.phase().name(), 1);
       node.trace("phase", new About(decision.number, output));
-    }
-
-    @Override
-    public void onExhausted(PaxosOutput.Exhausted output) {
-      throw new IllegalStateException("no ballots left after " + output.seen());
     }
   }
 }

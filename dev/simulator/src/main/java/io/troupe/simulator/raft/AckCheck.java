@@ -32,22 +32,31 @@ final class AckCheck implements Check {
 
   @Override
   public void sending(ObservedNode node, NodeId to, RaftMessage message) {
-    if (message instanceof RaftMessage.AppendEntries append) {
-      cover(new Request(node.id, to, append.term(), append.round()), append.prev());
-      for (Frame frame : append.frames()) {
-        cover(new Request(node.id, to, append.term(), append.round()), frame.last());
+    switch (message) {
+      case RaftMessage.AppendEntries append -> {
+        cover(new Request(node.id, to, append.term(), append.round()), append.prev());
+        for (Frame frame : append.frames()) {
+          cover(new Request(node.id, to, append.term(), append.round()), frame.last());
+        }
       }
-    } else if (message instanceof RaftMessage.InstallSnapshot install) {
-      // The last chunk is acknowledged when it is durable, in the name of no round.
-      cover(new Request(node.id, to, install.term(), install.round()), install.file().position());
-      cover(new Request(node.id, to, install.term(), 0), install.file().position());
-    } else if (message instanceof RaftMessage.AppendAccepted accepted) {
-      answer(node, to, message, accepted.round());
-      accept(node, to, accepted);
-    } else if (message instanceof RaftMessage.AppendRejected rejected) {
-      answer(node, to, message, rejected.round());
-    } else if (message instanceof RaftMessage.SnapshotChunkAccepted accepted) {
-      answer(node, to, message, accepted.round());
+      case RaftMessage.InstallSnapshot install -> {
+        // The last chunk is acknowledged when it is durable, in the name of no round.
+        cover(new Request(node.id, to, install.term(), install.round()), install.file().position());
+        cover(new Request(node.id, to, install.term(), 0), install.file().position());
+      }
+      case RaftMessage.AppendAccepted accepted -> {
+        answer(node, to, message, accepted.round());
+        accept(node, to, accepted);
+      }
+      case RaftMessage.AppendRejected rejected -> answer(node, to, message, rejected.round());
+      case RaftMessage.SnapshotChunkAccepted accepted ->
+          answer(node, to, message, accepted.round());
+      case RaftMessage.RequestPreVote _,
+          RaftMessage.PreVoteReply _,
+          RaftMessage.RequestVote _,
+          RaftMessage.VoteReply _,
+          RaftMessage.TimeoutNow _,
+          RaftMessage.KeepLog _ -> {}
     }
   }
 

@@ -32,17 +32,25 @@ final class CompactionCheck implements Check {
 
   @Override
   public void deciding(ObservedNode node, RaftInput cause, LogEvent event) {
-    if (event instanceof LogEvent.LogCompacted compacted) {
-      relyOn(node, compacted.snapshot());
-      requireMembers(node, compacted.start(), compacted.members());
-      if (compacted.start().index() > compacted.snapshot().index()
-          || node.log.chainAt(compacted.start()).isEmpty()
-          || !node.log.covers(compacted.snapshot())) {
-        throw new InvariantViolation("I15", node + " compacts what it does not hold: " + event);
+    switch (event) {
+      case LogEvent.LogCompacted compacted -> {
+        relyOn(node, compacted.snapshot());
+        requireMembers(node, compacted.start(), compacted.members());
+        if (compacted.start().index() > compacted.snapshot().index()
+            || node.log.chainAt(compacted.start()).isEmpty()
+            || !node.log.covers(compacted.snapshot())) {
+          throw new InvariantViolation("I15", node + " compacts what it does not hold: " + event);
+        }
       }
-    } else if (event instanceof LogEvent.SnapshotInstalled installed) {
-      relyOn(node, installed.snapshot());
-      requireMembers(node, installed.snapshot(), installed.members());
+      case LogEvent.SnapshotInstalled installed -> {
+        relyOn(node, installed.snapshot());
+        requireMembers(node, installed.snapshot(), installed.members());
+      }
+      case LogEvent.Started _,
+          LogEvent.TermStarted _,
+          LogEvent.VoteCast _,
+          LogEvent.FrameAppended _,
+          LogEvent.SuffixTruncated _ -> {}
     }
   }
 

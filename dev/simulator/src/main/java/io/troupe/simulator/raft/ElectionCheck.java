@@ -71,13 +71,19 @@ final class ElectionCheck implements Check {
           "I6",
           node + " sends " + message + ", but a crash now would take it back to a lower term");
     }
-    if (message instanceof RaftMessage.VoteReply reply && reply.granted()) {
-      vote(node, reply.term(), to);
-    } else if (message instanceof RaftMessage.RequestVote request) {
-      vote(node, request.term(), node.id);
-    } else if (message instanceof RaftMessage.AppendEntries
-        || message instanceof RaftMessage.InstallSnapshot) {
-      lead(node.id, message.term());
+    switch (message) {
+      case RaftMessage.AppendEntries _, RaftMessage.InstallSnapshot _ ->
+          lead(node.id, message.term());
+      case RaftMessage.VoteReply reply when reply.granted() -> vote(node, reply.term(), to);
+      case RaftMessage.RequestVote request -> vote(node, request.term(), node.id);
+      case RaftMessage.VoteReply _,
+          RaftMessage.RequestPreVote _,
+          RaftMessage.PreVoteReply _,
+          RaftMessage.AppendAccepted _,
+          RaftMessage.AppendRejected _,
+          RaftMessage.SnapshotChunkAccepted _,
+          RaftMessage.TimeoutNow _,
+          RaftMessage.KeepLog _ -> {}
     }
   }
 

@@ -103,19 +103,23 @@ final class ExploredGroup {
       crashes++;
       node.disk().slowDown(FOR_EVER);
     }
-    if (choice instanceof Choice.Deliver deliver) {
-      inFlight.remove(indexOf(deliver));
-      node.deliver(
-          new RaftInput.Received(
-              deliver.from(),
-              deliver.sent().message().header(),
-              deliver.sent().message().message()));
-    } else if (choice instanceof Choice.Propose) {
-      proposals++;
-      clients.propose(node);
-    } else {
-      long wakeAt = node.running().wakeAtNanos();
-      node.clock().jump(wakeAt - node.clock().nowNanos());
+    switch (choice) {
+      case Choice.Deliver deliver -> {
+        inFlight.remove(indexOf(deliver));
+        node.deliver(
+            new RaftInput.Received(
+                deliver.from(),
+                deliver.sent().message().header(),
+                deliver.sent().message().message()));
+      }
+      case Choice.Propose _ -> {
+        proposals++;
+        clients.propose(node);
+      }
+      case Choice.TimeOut _ -> {
+        long wakeAt = node.running().wakeAtNanos();
+        node.clock().jump(wakeAt - node.clock().nowNanos());
+      }
     }
     settle();
     if (choice.crash()) {

@@ -160,28 +160,29 @@ final class Invariants {
   }
 
   private void fold(ObservedLog log, LogEvent event) {
-    if (event instanceof LogEvent.FrameAppended appended) {
-      log.append(appended.frame());
-    } else if (event instanceof LogEvent.SuffixTruncated truncated) {
-      log.truncateFrom(truncated.fromIndex());
-    } else if (event instanceof LogEvent.LogCompacted compacted) {
-      log.compact(compacted);
-    } else if (event instanceof LogEvent.SnapshotInstalled installed) {
-      LogPosition position = installed.snapshot();
-      log.replaceBy(position, installed.members(), group.history.chainAt(position).orElse(0L));
+    switch (event) {
+      case LogEvent.FrameAppended appended -> log.append(appended.frame());
+      case LogEvent.SuffixTruncated truncated -> log.truncateFrom(truncated.fromIndex());
+      case LogEvent.LogCompacted compacted -> log.compact(compacted);
+      case LogEvent.SnapshotInstalled installed -> {
+        LogPosition position = installed.snapshot();
+        log.replaceBy(position, installed.members(), group.history.chainAt(position).orElse(0L));
+      }
+      case LogEvent.Started _, LogEvent.TermStarted _, LogEvent.VoteCast _ -> {}
     }
   }
 
   private static void foldTerm(ObservedNode node, LogEvent event) {
-    if (event instanceof LogEvent.TermStarted started) {
-      node.durableTerm = started.term();
-    } else if (event instanceof LogEvent.VoteCast vote) {
-      node.durableTerm = vote.term();
-      node.durableVotes.put(vote.term(), vote.candidate());
-    } else if (event instanceof LogEvent.LogCompacted compacted) {
-      restate(node, compacted.term(), compacted.vote());
-    } else if (event instanceof LogEvent.SnapshotInstalled installed) {
-      restate(node, installed.term(), installed.vote());
+    switch (event) {
+      case LogEvent.TermStarted started -> node.durableTerm = started.term();
+      case LogEvent.VoteCast vote -> {
+        node.durableTerm = vote.term();
+        node.durableVotes.put(vote.term(), vote.candidate());
+      }
+      case LogEvent.LogCompacted compacted -> restate(node, compacted.term(), compacted.vote());
+      case LogEvent.SnapshotInstalled installed ->
+          restate(node, installed.term(), installed.vote());
+      case LogEvent.Started _, LogEvent.FrameAppended _, LogEvent.SuffixTruncated _ -> {}
     }
   }
 

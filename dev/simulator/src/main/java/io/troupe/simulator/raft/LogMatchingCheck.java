@@ -24,20 +24,27 @@ final class LogMatchingCheck implements Check {
 
   @Override
   public void deciding(ObservedNode node, RaftInput cause, LogEvent event) {
-    if (event instanceof LogEvent.FrameAppended appended) {
-      LogPosition last = node.log.last();
-      if (appended.frame().firstIndex() != last.index() + 1
-          || appended.frame().term() < last.term()) {
-        throw new InvariantViolation("I3", node + " appends " + appended.frame());
+    switch (event) {
+      case LogEvent.FrameAppended appended -> {
+        LogPosition last = node.log.last();
+        if (appended.frame().firstIndex() != last.index() + 1
+            || appended.frame().term() < last.term()) {
+          throw new InvariantViolation("I3", node + " appends " + appended.frame());
+        }
       }
-    } else if (event instanceof LogEvent.SuffixTruncated truncated) {
-      List<ObservedLog.Link> removed = node.log.from(truncated.fromIndex());
-      if (removed.isEmpty() || removed.get(0).frame().firstIndex() != truncated.fromIndex()) {
-        throw new InvariantViolation("I3", node + " truncates inside a frame: " + truncated);
+      case LogEvent.SuffixTruncated truncated -> {
+        List<ObservedLog.Link> removed = node.log.from(truncated.fromIndex());
+        if (removed.isEmpty() || removed.get(0).frame().firstIndex() != truncated.fromIndex()) {
+          throw new InvariantViolation("I3", node + " truncates inside a frame: " + truncated);
+        }
+        removedBy(node, cause, event, removed);
       }
-      removedBy(node, cause, event, removed);
-    } else if (event instanceof LogEvent.SnapshotInstalled installed) {
-      removedBy(node, cause, event, node.log.from(installed.snapshot().index() + 1));
+      case LogEvent.SnapshotInstalled installed ->
+          removedBy(node, cause, event, node.log.from(installed.snapshot().index() + 1));
+      case LogEvent.Started _,
+          LogEvent.TermStarted _,
+          LogEvent.VoteCast _,
+          LogEvent.LogCompacted _ -> {}
     }
   }
 

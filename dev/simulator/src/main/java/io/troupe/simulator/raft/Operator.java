@@ -106,7 +106,7 @@ final class Operator {
   }
 
   private static void ask(RaftNode leader, List<NodeId> voters, Optional<NodeId> lost) {
-    leader.deliver(new RaftInput.ChangeMembers(ID, voters, lost));
+    leader.deliver(new RaftInput.ChangeMembers(ID, voters, lost, List.of()));
   }
 
   private Optional<RaftNode> leader() {

@@ -8,6 +8,7 @@ import io.troupe.simulator.group.Registers;
 import io.troupe.simulator.group.Successes;
 import io.troupe.simulator.group.World;
 import java.util.List;
+import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
@@ -50,7 +51,7 @@ final class RaftClients {
     long id = ++lastId;
     history.asked(id, new Registers.Read(ListMachine.keyOf(id)));
     life.ledger().reading(id, seenIndex);
-    node.deliver(new RaftInput.Read(id, id % 2 == 0));
+    node.deliver(new RaftInput.Read(id, id % 2 == 0, Map.of()));
   }
 
   void propose(RaftNode node) {

@@ -48,7 +48,8 @@ final class RaftGroup extends SimulatedGroup<RaftNode, Post> {
 
   @Override
   public void changeMembers(int node, List<NodeId> voters) {
-    node(node).deliver(new RaftInput.ChangeMembers(Operator.ID, voters, Optional.empty()));
+    node(node)
+        .deliver(new RaftInput.ChangeMembers(Operator.ID, voters, Optional.empty(), List.of()));
   }
 
   @Override

@@ -73,10 +73,9 @@ final class RaftLife implements Life<Post> {
 
   @Override
   public void receive(NodeId from, int senderLife, Post post) {
-    if (post instanceof Addressed sent) {
-      step(new RaftInput.Received(from, sent.header(), sent.message()));
-    } else if (post instanceof Post.NodeBeat beat) {
-      node.receive(from, beat);
+    switch (post) {
+      case Addressed sent -> step(new RaftInput.Received(from, sent.header(), sent.message()));
+      case Post.NodeBeat beat -> node.receive(from, beat);
     }
   }
 
@@ -124,7 +123,7 @@ final class RaftLife implements Life<Post> {
     shell.because(cause);
     for (Output output : outputs) {
       node.trace("output", output);
-      output.accept(shell);
+      shell.carryOut(output);
       if (!alive) {
         return; // The node died of this output.
       }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Carries out what a replica puts out, as the actors do in production. */
-final class RaftShell implements Output.Handler {
+final class RaftShell {
   private static final int CHUNK_BYTES = 200;
 
   private final World world;
@@ -69,23 +69,53 @@ final class RaftShell implements Output.Handler {
     return claimedUntilNanos;
   }
 
-  @Override
-  public void onPersist(Output.Persist output) {
+  void carryOut(Output output) {
+    switch (output) {
+      case Output.Send send -> onSend(send);
+      case Output.Persist persist -> onPersist(persist);
+      case Output.Apply apply -> onApply(apply);
+      case Output.ProposalAppended appended -> onProposalAppended(appended);
+      case Output.ReadReady ready -> onReadReady(ready);
+      case Output.ProposalRefused refused -> onProposalRefused(refused);
+      case Output.ReadRefused refused -> refused.ids().forEach(id -> ledger.readRefused(id));
+      case Output.TakeSnapshot take -> snapshots.take(take.position(), machine);
+      case Output.SendSnapshotChunk chunk -> onSendSnapshotChunk(chunk);
+      case Output.StoreSnapshotChunk chunk ->
+          snapshots.receive(chunk.file(), chunk.offset(), chunk.chunk());
+      case Output.RestoreSnapshot restore -> onRestoreSnapshot(restore);
+      case Output.RoleChanged changed -> onRoleChanged(changed);
+      case Output.MembersCommitted committed -> onMembersCommitted(committed);
+      case Output.OtherGroup other ->
+          throw new InvariantViolation(
+              "I14", node.id() + " meets another group at " + other.node());
+      case Output.EntriesLost lost ->
+          throw new InvariantViolation("I11", lost.node() + " lacks what it had acknowledged");
+    }
+  }
+
+  private void onPersist(Output.Persist output) {
     invariants.decided(node.id(), cause, output.events());
     for (LogEvent event : output.events()) {
-      if (event instanceof LogEvent.SuffixTruncated truncated) {
-        world.coverage().count(Sometimes.SUFFIX_TRUNCATED);
-        ledger.truncatedFrom(truncated.fromIndex());
-      } else if (event instanceof LogEvent.SnapshotInstalled installed) {
-        world.coverage().count(Sometimes.SNAPSHOT_INSTALLED);
-        ledger.truncatedFrom(installed.snapshot().index() + 1);
+      switch (event) {
+        case LogEvent.SuffixTruncated truncated -> {
+          world.coverage().count(Sometimes.SUFFIX_TRUNCATED);
+          ledger.truncatedFrom(truncated.fromIndex());
+        }
+        case LogEvent.SnapshotInstalled installed -> {
+          world.coverage().count(Sometimes.SNAPSHOT_INSTALLED);
+          ledger.truncatedFrom(installed.snapshot().index() + 1);
+        }
+        case LogEvent.Started _,
+            LogEvent.TermStarted _,
+            LogEvent.VoteCast _,
+            LogEvent.FrameAppended _,
+            LogEvent.LogCompacted _ -> {}
       }
     }
     node.write(output.write(), output.events());
   }
 
-  @Override
-  public void onSend(Output.Send output) {
+  private void onSend(Output.Send output) {
     if (output.message() instanceof RaftMessage.RequestVote request && request.transfer()) {
       transferTerm = request.term();
     }
@@ -103,8 +133,7 @@ final class RaftShell implements Output.Handler {
     node.send(to, new Addressed(node.running().header(), message));
   }
 
-  @Override
-  public void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
+  private void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
     if (isAskedForState() && machine.index() == output.position().index()) {
       LocalEffect.STATE_SENT_ON_REQUEST.countIn(world.coverage());
       snapshots.freeze(output.position(), machine);
@@ -123,8 +152,7 @@ final class RaftShell implements Output.Handler {
     send(output.to(), output.message(all.length, snapshot.get().hashCode(), from, chunk));
   }
 
-  @Override
-  public void onApply(Output.Apply output) {
+  private void onApply(Output.Apply output) {
     List<Long> answers = new ArrayList<>();
     output.frames().forEach(frame -> answers.add(machine.apply(frame)));
     if (world.shellBugs().contains(ShellBug.ANSWERS_AFTER_THE_BATCH)) {
@@ -136,8 +164,7 @@ final class RaftShell implements Output.Handler {
     invariants.applied(node.id(), output.frames(), machine);
   }
 
-  @Override
-  public void onRestoreSnapshot(Output.RestoreSnapshot output) {
+  private void onRestoreSnapshot(Output.RestoreSnapshot output) {
     Optional<Bytes> bytes = snapshots.read(output.position());
     if (bytes.isEmpty()) {
       node.failForGood("the snapshot at " + output.position() + " cannot be read");
@@ -148,43 +175,24 @@ final class RaftShell implements Output.Handler {
     invariants.restored(node.id(), output.position(), machine);
   }
 
-  @Override
-  public void onTakeSnapshot(Output.TakeSnapshot output) {
-    snapshots.take(output.position(), machine);
-  }
-
-  @Override
-  public void onStoreSnapshotChunk(Output.StoreSnapshotChunk output) {
-    snapshots.receive(output.file(), output.offset(), output.chunk());
-  }
-
-  @Override
-  public void onProposalAppended(Output.ProposalAppended output) {
+  private void onProposalAppended(Output.ProposalAppended output) {
     if (output.id() != Operator.ID) {
       ledger.appended(output.id(), output.term(), output.firstIndex());
     }
   }
 
-  @Override
-  public void onProposalRefused(Output.ProposalRefused output) {
+  private void onProposalRefused(Output.ProposalRefused output) {
     if (output.id() != Operator.ID) {
       clients.refused(output.id());
     }
   }
 
-  @Override
-  public void onReadReady(Output.ReadReady output) {
+  private void onReadReady(Output.ReadReady output) {
     claimedUntilNanos = Math.max(claimedUntilNanos, output.leaseUntilNanos());
     output.ids().forEach(id -> ledger.readReady(id, machine));
   }
 
-  @Override
-  public void onReadRefused(Output.ReadRefused output) {
-    output.ids().forEach(id -> ledger.readRefused(id));
-  }
-
-  @Override
-  public void onMembersCommitted(Output.MembersCommitted output) {
+  private void onMembersCommitted(Output.MembersCommitted output) {
     world.coverage().count(Sometimes.MEMBERS_COMMITTED);
     long known = output.members().logOf(node.id());
     if (known != 0 && known != node.running().header().log()) {
@@ -195,18 +203,7 @@ final class RaftShell implements Output.Handler {
     }
   }
 
-  @Override
-  public void onOtherGroup(Output.OtherGroup output) {
-    throw new InvariantViolation("I14", node.id() + " meets another group at " + output.node());
-  }
-
-  @Override
-  public void onEntriesLost(Output.EntriesLost output) {
-    throw new InvariantViolation("I11", output.node() + " lacks what it had acknowledged");
-  }
-
-  @Override
-  public void onRoleChanged(Output.RoleChanged output) {
+  private void onRoleChanged(Output.RoleChanged output) {
     if (output.role() == RoleKind.LEADER) {
       boolean transfer = output.term() == transferTerm;
       world

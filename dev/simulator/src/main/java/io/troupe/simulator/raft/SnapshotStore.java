@@ -74,7 +74,7 @@ final class SnapshotStore {
         machine.snapshot(random),
         () -> {
           world.coverage().count(Sometimes.SNAPSHOT_TAKEN);
-          node.deliver(new RaftInput.SnapshotTaken(position));
+          node.deliver(new RaftInput.SnapshotTaken(position, 0));
         });
   }
 

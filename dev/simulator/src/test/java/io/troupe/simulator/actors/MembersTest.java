@@ -13,7 +13,6 @@ import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Outcome.Rejected;
 import io.troupe.actors.Troupe;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
@@ -57,11 +56,9 @@ class MembersTest extends GroupSteps {
     world.pass(Duration.ofSeconds(3));
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 3})
+  @Test
   @Given(nodes = 4)
-  void a_change_that_starts_from_an_old_list_removes_no_member(int level) {
-    VOTERS.forEach(node -> ReplicaHost.get(world.system(node)).compatibility().require(level));
+  void a_change_that_starts_from_an_old_list_removes_no_member() {
     world.write("n4");
     change("n1", "n1", "n2", "n3", "n4");
     String leader = world.awaitLeader();

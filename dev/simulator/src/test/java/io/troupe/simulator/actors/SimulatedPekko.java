@@ -1,7 +1,6 @@
 package io.troupe.simulator.actors;
 
 import com.typesafe.config.Config;
-import io.troupe.protocols.Membership;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess;

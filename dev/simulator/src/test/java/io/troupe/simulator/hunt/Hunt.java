@@ -101,28 +101,29 @@ final class Hunt {
   }
 
   private void record(Run run, Outcome outcome, long nanos) throws IOException {
-    if (outcome instanceof Outcome.Passed passed) {
-      results.passed(run, nanos, passed.happened());
-    } else if (outcome instanceof Outcome.Failed failed) {
-      String label = run.simulation().label();
-      Path report = reports.resolve(label + "-" + run.seed() + ".txt");
-      String reason =
-          failed.reason().substring(0, Math.min(MAX_REASON_CHARS, failed.reason().length()));
-      String notice =
-          "FAILED %s %d: %s%n  report: %s%n  repeat: %s"
-              .formatted(label, run.seed(), reason, report, run.simulation().command(run.seed()));
-      notice +=
-          failed
-              .output()
-              .lines()
-              .filter(it -> it.startsWith(Simulation.SHRUNK))
-              .findFirst()
-              .map("\n  "::concat)
-              .orElse("");
-      out.println(notice);
-      results.failed(run, nanos, notice);
-      Files.createDirectories(reports);
-      Files.writeString(report, notice + "\n\n" + failed.output() + "\n");
+    switch (outcome) {
+      case Outcome.Passed passed -> results.passed(run, nanos, passed.happened());
+      case Outcome.Failed failed -> {
+        String label = run.simulation().label();
+        Path report = reports.resolve(label + "-" + run.seed() + ".txt");
+        String reason =
+            failed.reason().substring(0, Math.min(MAX_REASON_CHARS, failed.reason().length()));
+        String notice =
+            "FAILED %s %d: %s%n  report: %s%n  repeat: %s"
+                .formatted(label, run.seed(), reason, report, run.simulation().command(run.seed()));
+        notice +=
+            failed
+                .output()
+                .lines()
+                .filter(it -> it.startsWith(Simulation.SHRUNK))
+                .findFirst()
+                .map("\n  "::concat)
+                .orElse("");
+        out.println(notice);
+        results.failed(run, nanos, notice);
+        Files.createDirectories(reports);
+        Files.writeString(report, notice + "\n\n" + failed.output() + "\n");
+      }
     }
   }
 }

@@ -37,10 +37,10 @@ final class NaiveAcceptor implements SimulatedRole<PaxosInput, PaxosOutput> {
 
   @Override
   public List<PaxosOutput> on(PaxosInput input, long nowNanos) {
-    if (input instanceof PaxosInput.Persisted persisted) {
-      outbox.persisted(persisted.write());
-    } else if (input instanceof Received received) {
-      receive(received.from(), received.message());
+    switch (input) {
+      case PaxosInput.Persisted persisted -> outbox.persisted(persisted.write());
+      case Received received -> receive(received.from(), received.message());
+      case PaxosInput.Tick _, PaxosInput.Propose _ -> {}
     }
     return outbox.drain();
   }

@@ -18,7 +18,7 @@ final class ClientMutants {
       @Override
       public List<Output> on(RaftInput input, long nowNanos) {
         return input instanceof RaftInput.Read read && real.role() == RoleKind.LEADER
-            ? List.of(new Output.ReadReady(List.of(read.id()), real.commitIndex()))
+            ? List.of(new Output.ReadReady(List.of(read.id()), real.commitIndex(), Long.MIN_VALUE))
             : super.on(input, nowNanos);
       }
     };
@@ -71,7 +71,7 @@ final class ClientMutants {
       @Override
       public List<Output> on(RaftInput input, long nowNanos) {
         return input instanceof RaftInput.Read read && real.role() != RoleKind.LEADER
-            ? List.of(new Output.ReadReady(List.of(read.id()), real.commitIndex()))
+            ? List.of(new Output.ReadReady(List.of(read.id()), real.commitIndex(), Long.MIN_VALUE))
             : super.on(input, nowNanos);
       }
     };

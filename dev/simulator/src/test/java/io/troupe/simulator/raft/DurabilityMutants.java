@@ -128,7 +128,7 @@ final class DurabilityMutants {
         List<Output> all = new ArrayList<>(outputs);
         for (Output output : outputs) {
           if (output instanceof Output.TakeSnapshot take) {
-            all.addAll(real.on(new RaftInput.SnapshotTaken(take.position()), nowNanos));
+            all.addAll(real.on(new RaftInput.SnapshotTaken(take.position(), 0), nowNanos));
           }
         }
         return all;

@@ -24,7 +24,7 @@ final class MessageMutants {
       @Override
       RaftMessage message(RaftMessage message) {
         return message instanceof RaftMessage.VoteReply reply
-            ? new RaftMessage.VoteReply(reply.term(), true)
+            ? new RaftMessage.VoteReply(reply.term(), true, 0)
             : message;
       }
     };
@@ -36,7 +36,7 @@ final class MessageMutants {
       @Override
       RaftMessage message(RaftMessage message) {
         return message instanceof RaftMessage.VoteReply reply
-            ? new RaftMessage.VoteReply(reply.term(), reply.granted())
+            ? new RaftMessage.VoteReply(reply.term(), reply.granted(), 0)
             : message;
       }
     };
@@ -100,7 +100,7 @@ final class MessageMutants {
       RaftMessage message(RaftMessage message) {
         return message instanceof RaftMessage.AppendAccepted accepted
             ? new RaftMessage.AppendAccepted(
-                accepted.term(), accepted.round(), Math.max(shown, accepted.match()))
+                accepted.term(), accepted.round(), Math.max(shown, accepted.match()), 0)
             : message;
       }
     };
@@ -112,7 +112,8 @@ final class MessageMutants {
       @Override
       RaftMessage message(RaftMessage message) {
         return message instanceof RaftMessage.AppendRejected rejected
-            ? new RaftMessage.AppendAccepted(rejected.term(), rejected.round(), rejected.rejected())
+            ? new RaftMessage.AppendAccepted(
+                rejected.term(), rejected.round(), rejected.rejected(), 0)
             : message;
       }
     };
@@ -125,7 +126,12 @@ final class MessageMutants {
       RaftMessage message(RaftMessage message) {
         return message instanceof RaftMessage.AppendEntries append
             ? new RaftMessage.AppendEntries(
-                append.term(), append.prev(), append.frames(), append.lastIndex(), append.round())
+                append.term(),
+                append.prev(),
+                append.frames(),
+                append.lastIndex(),
+                append.round(),
+                false)
             : message;
       }
     };
@@ -167,7 +173,8 @@ final class MessageMutants {
             append.prev(),
             append.frames(),
             Math.max(append.commit(), ofOldTerm),
-            append.round());
+            append.round(),
+            false);
       }
     };
   }
@@ -189,7 +196,7 @@ final class MessageMutants {
       RaftMessage heard(RaftMessage message) {
         return message instanceof RaftMessage.AppendAccepted accepted
             ? new RaftMessage.AppendAccepted(
-                accepted.term(), Math.max(round, accepted.round()), accepted.match())
+                accepted.term(), Math.max(round, accepted.round()), accepted.match(), 0)
             : message;
       }
     };

@@ -1,7 +1,5 @@
 package io.troupe.protocols.paxos.register;
 
-import io.troupe.protocols.Bytes;
-
 /**
  * A client's change of a register (§2.2: "change functions"). It is a function of the state and of
  * nothing else. It is applied once for each attempt, and only one of the results can ever take
@@ -16,19 +14,4 @@ public interface Change {
 
   /** Returns the state after the change. */
   RegisterState apply(RegisterState state);
-
-  /** Puts {@code value}, whatever was there. */
-  static Change write(Bytes value) {
-    RegisterState after = RegisterState.of(value);
-    return state -> after;
-  }
-
-  /**
-   * Replaces {@code expected} by {@code update}. Anything else stays as it is, which takes a round
-   * of its own to decide (P19). To know which of both happened, compare the state before with
-   * {@code expected}.
-   */
-  static Change compareAndSet(RegisterState expected, RegisterState update) {
-    return state -> state.equals(expected) ? update : state;
-  }
 }

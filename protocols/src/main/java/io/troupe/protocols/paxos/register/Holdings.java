@@ -21,11 +21,4 @@ public record Holdings(
   public Holdings {
     accepted = List.copyOf(accepted);
   }
-
-  /** Returns the bytes of all keys and values. */
-  public long sizeBytes() {
-    return accepted.stream()
-        .mapToLong(it -> RegisterMemory.sizeBytes(it.key, it.proposal.value()))
-        .sum();
-  }
 }

@@ -68,7 +68,12 @@ public final class RegisterAcceptor {
 
   /** Takes one input; returns what the shell must do, in order. */
   public List<RegisterOutput> on(RegisterInput input, long nowNanos) {
-    input.accept(new Inputs(nowNanos));
+    switch (input) {
+      case RegisterInput.Received received -> onReceived(received, nowNanos);
+      case RegisterInput.Persisted persisted -> onPersisted(persisted);
+      case RegisterInput.Tick _ -> onTick(nowNanos);
+      case RegisterInput.Request _, RegisterInput.Collect _ -> {}
+    }
     return outbox.drain();
   }
 
@@ -133,179 +138,163 @@ public final class RegisterAcceptor {
     return more <= 0 || memory.totalBytes() + more <= settings.maxTotalBytes();
   }
 
-  private final class Inputs implements RegisterInput.Handler {
-    private final long nowNanos;
-
-    private Inputs(long nowNanos) {
-      this.nowNanos = nowNanos;
-    }
-
-    @Override
-    public void onTick() {
-      if (!joining.votes() && nowNanos >= wakeAtNanos) {
-        askWhoIsThere(nowNanos);
-      }
-    }
-
-    @Override
-    public void onReceived(RegisterInput.Received input) {
-      RegisterMessage message = input.message();
-      if (joining.votes() || !(message instanceof RegisterMessage.OfKey)) {
-        message.accept(new Messages(input.from(), nowNanos));
-      }
-    }
-
-    @Override
-    public void onPersisted(RegisterInput.Persisted input) {
-      outbox.persisted(input.write());
-      if (takeOver.isComplete() && outbox.isDurable()) {
-        writeTakenOver();
-      }
+  private void onTick(long nowNanos) {
+    if (!joining.votes() && nowNanos >= wakeAtNanos) {
+      askWhoIsThere(nowNanos);
     }
   }
 
-  private final class Messages implements RegisterMessage.Handler {
-    private final NodeId from;
-    private final long nowNanos;
-
-    private Messages(NodeId from, long nowNanos) {
-      this.from = from;
-      this.nowNanos = nowNanos;
+  private void onReceived(RegisterInput.Received input, long nowNanos) {
+    RegisterMessage message = input.message();
+    if (joining.votes() || !(message instanceof RegisterMessage.OfKey)) {
+      onMessage(input.from(), message, nowNanos);
     }
+  }
 
-    @Override
-    public void onPrepare(Prepare message) {
-      RegisterKey key = message.key();
-      AcceptorState<RegisterState> state = memory.of(key);
-      if (!state.mayPromise(message.ballot())) {
-        reject(key, message.ballot());
-      } else if (!memory.holds(key) && !hasRoomFor(key, RegisterState.EMPTY)) {
-        outbox.send(from, new Refused(key, message.ballot()));
-      } else {
-        if (!memory.holds(key) || message.ballot().isAbove(state.promised())) {
-          persist(new RegisterEvent.Promised(key, message.ballot()));
-          tellWhoIsOverruled(key, state, message.ballot());
-        }
-        outbox.send(from, new Promise(key, message.ballot(), state.lastAccepted()));
-      }
+  private void onPersisted(RegisterInput.Persisted input) {
+    outbox.persisted(input.write());
+    if (takeOver.isComplete() && outbox.isDurable()) {
+      writeTakenOver();
     }
+  }
 
-    /**
-     * Confirms once more what it has accepted before, even if it has promised a larger ballot
-     * since. What it took over from another acceptor came without the promise.
-     */
-    @Override
-    public void onAccept(Accept message) {
-      RegisterKey key = message.key();
-      Proposal<RegisterState> proposal = message.proposal();
-      AcceptorState<RegisterState> state = memory.of(key);
-      if (state.lastAccepted().equals(proposal)) {
-        if (message.next().isAbove(state.promised())) {
-          persist(new RegisterEvent.Promised(key, message.next()));
-        }
-        outbox.send(from, new Accepted(key, proposal.ballot()));
-      } else if (!state.mayAccept(proposal.ballot())) {
-        reject(key, proposal.ballot());
-      } else if (!hasRoomFor(key, proposal.value())) {
-        outbox.send(from, new Refused(key, proposal.ballot()));
-      } else {
-        persist(new RegisterEvent.Accepted(key, proposal, message.next()));
-        tellWhoIsOverruled(key, state, message.next());
-        outbox.send(from, new Accepted(key, proposal.ballot()));
-      }
+  private void onMessage(NodeId from, RegisterMessage message, long nowNanos) {
+    switch (message) {
+      case Accept accept -> onAccept(from, accept);
+      case Prepare prepare -> onPrepare(from, prepare);
+      case Erase erase -> onErase(from, erase);
+      case Introduce introduce -> onIntroduce(from, introduce, nowNanos);
+      case Introduced introduced -> onIntroduced(from, introduced, nowNanos);
+      case Accepted _, Promise _, Rejected _, Refused _, Erased _ -> {}
     }
+  }
 
-    /**
-     * Tells a proposer that its promised, unused ballot is overruled. Otherwise it would make a
-     * proposal that must fail, and might never learn whether it did.
-     */
-    private void tellWhoIsOverruled(
-        RegisterKey key, AcceptorState<RegisterState> before, Ballot promised) {
-      Ballot unused = before.promised();
-      if (unused.isAbove(before.lastAccepted().ballot())
-          && !unused.node().equals(promised.node())) {
-        boolean never = memory.neverAccepted(key, unused);
-        outbox.send(unused.node(), new Rejected(key, unused, promised, never));
+  private void onPrepare(NodeId from, Prepare message) {
+    RegisterKey key = message.key();
+    AcceptorState<RegisterState> state = memory.of(key);
+    if (!state.mayPromise(message.ballot())) {
+      reject(from, key, message.ballot());
+    } else if (!memory.holds(key) && !hasRoomFor(key, RegisterState.EMPTY)) {
+      outbox.send(from, new Refused(key, message.ballot()));
+    } else {
+      if (!memory.holds(key) || message.ballot().isAbove(state.promised())) {
+        persist(new RegisterEvent.Promised(key, message.ballot()));
+        tellWhoIsOverruled(key, state, message.ballot());
       }
+      outbox.send(from, new Promise(key, message.ballot(), state.lastAccepted()));
     }
+  }
 
-    private void reject(RegisterKey key, Ballot ballot) {
-      Ballot promised = memory.of(key).promised();
-      outbox.send(from, new Rejected(key, ballot, promised, memory.neverAccepted(key, ballot)));
+  /**
+   * Confirms once more what it has accepted before, even if it has promised a larger ballot since.
+   * What it took over from another acceptor came without the promise.
+   */
+  private void onAccept(NodeId from, Accept message) {
+    RegisterKey key = message.key();
+    Proposal<RegisterState> proposal = message.proposal();
+    AcceptorState<RegisterState> state = memory.of(key);
+    if (state.lastAccepted().equals(proposal)) {
+      if (message.next().isAbove(state.promised())) {
+        persist(new RegisterEvent.Promised(key, message.next()));
+      }
+      outbox.send(from, new Accepted(key, proposal.ballot()));
+    } else if (!state.mayAccept(proposal.ballot())) {
+      reject(from, key, proposal.ballot());
+    } else if (!hasRoomFor(key, proposal.value())) {
+      outbox.send(from, new Refused(key, proposal.ballot()));
+    } else {
+      persist(new RegisterEvent.Accepted(key, proposal, message.next()));
+      tellWhoIsOverruled(key, state, message.next());
+      outbox.send(from, new Accepted(key, proposal.ballot()));
     }
+  }
 
-    /** To one that has lost its memory, the answer is a promise of its ballot for all keys. */
-    @Override
-    public void onIntroduce(Introduce message) {
-      Standing before = joining.standing();
-      Ballot ballot = message.who().ballot();
-      Introduction answer = joining.answer(from, message.who());
-      boolean promises = joining.votes() && ballot.isAbove(memory.promisedForAll());
-      boolean isNew = !joining.standing().equals(before);
-      if (promises || isNew) {
-        persistStanding(promises ? ballot : Ballot.NONE);
-      }
-      if (joining.asksAgain()) {
-        askWhoIsThere(nowNanos);
-      }
-      outbox.send(from, new Introduced(answer, holdingsFor(message)));
+  /**
+   * Tells a proposer that its promised, unused ballot is overruled. Otherwise it would make a
+   * proposal that must fail, and might never learn whether it did.
+   */
+  private void tellWhoIsOverruled(
+      RegisterKey key, AcceptorState<RegisterState> before, Ballot promised) {
+    Ballot unused = before.promised();
+    if (unused.isAbove(before.lastAccepted().ballot()) && !unused.node().equals(promised.node())) {
+      boolean never = memory.neverAccepted(key, unused);
+      outbox.send(unused.node(), new Rejected(key, unused, promised, never));
     }
+  }
 
-    private Optional<Holdings> holdingsFor(Introduce message) {
-      if (!joining.votes()) {
-        return Optional.empty();
-      }
-      return Optional.of(
-          message.who().ballot().equals(Ballot.NONE)
-              ? new Holdings(memory.highest(), message.after(), List.of(), false)
-              : memory.after(message.after(), PART_BYTES));
-    }
+  private void reject(NodeId from, RegisterKey key, Ballot ballot) {
+    Ballot promised = memory.of(key).promised();
+    outbox.send(from, new Rejected(key, ballot, promised, memory.neverAccepted(key, ballot)));
+  }
 
-    @Override
-    public void onIntroduced(Introduced message) {
-      if (takeOver.isComplete()) {
-        return;
-      }
-      Standing before = joining.standing();
-      Ballot asked = joining.ballot();
-      joining.hear(from, message.who(), message.held().map(Holdings::highest));
-      if (!joining.standing().equals(before)) {
-        persistStanding(Ballot.NONE);
-      }
-      if (!joining.ballot().equals(asked)) {
-        takeOver = new TakeOver();
-      } else if (!asked.equals(Ballot.NONE) && message.who().ballot().equals(asked)) {
-        message.held().ifPresent(this::takeOver);
-      }
-      if (joining.asksAgain()) {
-        askWhoIsThere(nowNanos);
-      }
+  /** To one that has lost its memory, the answer is a promise of its ballot for all keys. */
+  private void onIntroduce(NodeId from, Introduce message, long nowNanos) {
+    Standing before = joining.standing();
+    Ballot ballot = message.who().ballot();
+    Introduction answer = joining.answer(from, message.who());
+    boolean promises = joining.votes() && ballot.isAbove(memory.promisedForAll());
+    boolean isNew = !joining.standing().equals(before);
+    if (promises || isNew) {
+      persistStanding(promises ? ballot : Ballot.NONE);
     }
+    if (joining.asksAgain()) {
+      askWhoIsThere(nowNanos);
+    }
+    outbox.send(from, new Introduced(answer, holdingsFor(message)));
+  }
 
-    private void takeOver(Holdings held) {
-      if (!takeOver.add(from, held)) {
-        return;
-      }
-      if (!held.isLast()) {
-        ask(from);
-      } else if (joining.recalled(from)) {
-        takeOver.complete(memory, joining);
-        writeTakenOver();
-      }
+  private Optional<Holdings> holdingsFor(Introduce message) {
+    if (!joining.votes()) {
+      return Optional.empty();
     }
+    return Optional.of(
+        message.who().ballot().equals(Ballot.NONE)
+            ? new Holdings(memory.highest(), message.after(), List.of(), false)
+            : memory.after(message.after(), PART_BYTES));
+  }
 
-    /** Forgets exactly this tombstone, and neither another state nor a later tombstone. */
-    @Override
-    public void onErase(Erase message) {
-      RegisterKey key = message.key();
-      if (memory.of(key).lastAccepted().equals(tombstone(message))) {
-        persist(new RegisterEvent.Erased(key));
-      }
-      outbox.send(from, new Erased(key, message.ballot()));
+  private void onIntroduced(NodeId from, Introduced message, long nowNanos) {
+    if (takeOver.isComplete()) {
+      return;
     }
+    Standing before = joining.standing();
+    Ballot asked = joining.ballot();
+    joining.hear(from, message.who(), message.held().map(Holdings::highest));
+    if (!joining.standing().equals(before)) {
+      persistStanding(Ballot.NONE);
+    }
+    if (!joining.ballot().equals(asked)) {
+      takeOver = new TakeOver();
+    } else if (!asked.equals(Ballot.NONE) && message.who().ballot().equals(asked)) {
+      message.held().ifPresent(held -> takeOver(from, held));
+    }
+    if (joining.asksAgain()) {
+      askWhoIsThere(nowNanos);
+    }
+  }
 
-    private static Proposal<RegisterState> tombstone(Erase message) {
-      return new Proposal<>(message.ballot(), RegisterState.EMPTY);
+  private void takeOver(NodeId from, Holdings held) {
+    if (!takeOver.add(from, held)) {
+      return;
     }
+    if (!held.isLast()) {
+      ask(from);
+    } else if (joining.recalled(from)) {
+      takeOver.complete(memory, joining);
+      writeTakenOver();
+    }
+  }
+
+  /** Forgets exactly this tombstone, and neither another state nor a later tombstone. */
+  private void onErase(NodeId from, Erase message) {
+    RegisterKey key = message.key();
+    if (memory.of(key).lastAccepted().equals(tombstone(message))) {
+      persist(new RegisterEvent.Erased(key));
+    }
+    outbox.send(from, new Erased(key, message.ballot()));
+  }
+
+  private static Proposal<RegisterState> tombstone(Erase message) {
+    return new Proposal<>(message.ballot(), RegisterState.EMPTY);
   }
 }

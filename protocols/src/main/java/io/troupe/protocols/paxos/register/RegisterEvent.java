@@ -6,34 +6,9 @@ import io.troupe.protocols.paxos.Standing;
 
 /** One change of what a role must not forget. */
 public sealed interface RegisterEvent {
-  /** Calls the one matching method of {@code handler}. */
-  void accept(Handler handler);
-
-  /**
-   * Has one method for each event. A default method does nothing: it is for handlers that only
-   * watch. A handler that acts on events must override all methods.
-   */
-  interface Handler {
-    void onPromised(Promised event);
-
-    void onAccepted(Accepted event);
-
-    void onErased(Erased event);
-
-    void onFloorRaised(FloorRaised event);
-
-    void onRoundsReserved(RoundsReserved event);
-
-    default void onStandingChanged(StandingChanged event) {}
-  }
 
   /** An acceptor will accept nothing below {@code ballot} for this key. */
-  record Promised(RegisterKey key, Ballot ballot) implements RegisterEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onPromised(this);
-    }
-  }
+  record Promised(RegisterKey key, Ballot ballot) implements RegisterEvent {}
 
   /**
    * An acceptor accepted a state, and will accept nothing below {@code promised} for this key.
@@ -41,28 +16,13 @@ public sealed interface RegisterEvent {
    * @param promised at least the proposal's ballot
    */
   record Accepted(RegisterKey key, Proposal<RegisterState> proposal, Ballot promised)
-      implements RegisterEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onAccepted(this);
-    }
-  }
+      implements RegisterEvent {}
 
   /** An acceptor forgot a key; its floor is at least what it had promised for it. */
-  record Erased(RegisterKey key) implements RegisterEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onErased(this);
-    }
-  }
+  record Erased(RegisterKey key) implements RegisterEvent {}
 
   /** The floor of an acceptor: only a compacted journal states it, see {@link RegisterMemory}. */
-  record FloorRaised(Ballot floor) implements RegisterEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onFloorRaised(this);
-    }
-  }
+  record FloorRaised(Ballot floor) implements RegisterEvent {}
 
   /**
    * An acceptor became a member, or knows a newer log of one (see {@link
@@ -70,18 +30,8 @@ public sealed interface RegisterEvent {
    *
    * @param promised it will accept nothing below for any key
    */
-  record StandingChanged(Standing standing, Ballot promised) implements RegisterEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onStandingChanged(this);
-    }
-  }
+  record StandingChanged(Standing standing, Ballot promised) implements RegisterEvent {}
 
   /** A proposer may use rounds up to {@code upTo} in this life, and no later life will. */
-  record RoundsReserved(long incarnation, long upTo) implements RegisterEvent {
-    @Override
-    public void accept(Handler handler) {
-      handler.onRoundsReserved(this);
-    }
-  }
+  record RoundsReserved(long incarnation, long upTo) implements RegisterEvent {}
 }

@@ -4,50 +4,20 @@ import io.troupe.protocols.NodeId;
 
 /** One thing that can happen to a role. A role ignores what does not concern it. */
 public sealed interface RegisterInput {
-  /** Calls the one matching method of {@code handler}. */
-  void accept(Handler handler);
-
-  /** Has one method for each input. */
-  interface Handler {
-    default void onTick() {}
-
-    void onReceived(Received input);
-
-    void onPersisted(Persisted input);
-
-    default void onRequest(Request input) {}
-
-    default void onCollect(Collect input) {}
-  }
 
   /**
    * Time has passed. This input is due whenever the role's {@code wakeAtNanos} is reached, and
    * harmless before.
    */
-  record Tick() implements RegisterInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onTick();
-    }
-  }
+  record Tick() implements RegisterInput {}
 
   /** A message arrived, perhaps from a role of the same node. */
-  record Received(NodeId from, RegisterMessage message) implements RegisterInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onReceived(this);
-    }
-  }
+  record Received(NodeId from, RegisterMessage message) implements RegisterInput {}
 
   /**
    * Everything up to {@link RegisterOutput.Persist} number {@code write} of this role is durable.
    */
-  record Persisted(long write) implements RegisterInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onPersisted(this);
-    }
-  }
+  record Persisted(long write) implements RegisterInput {}
 
   /**
    * Change a register. Answered once, perhaps much later, by {@link RegisterOutput.Finished}; never
@@ -55,12 +25,7 @@ public sealed interface RegisterInput {
    *
    * @param id the shell's name for the request: used once
    */
-  record Request(long id, RegisterKey key, Change change) implements RegisterInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onRequest(this);
-    }
-  }
+  record Request(long id, RegisterKey key, Change change) implements RegisterInput {}
 
   /**
    * Clear the tombstone of a deleted key away, if there is one and every acceptor can be reached.
@@ -69,10 +34,5 @@ public sealed interface RegisterInput {
    *
    * @param id the shell's name for the request: used once
    */
-  record Collect(long id, RegisterKey key) implements RegisterInput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onCollect(this);
-    }
-  }
+  record Collect(long id, RegisterKey key) implements RegisterInput {}
 }

@@ -52,7 +52,6 @@ public final class RegisterMemory {
   /** The bytes that a key is counted for beyond its characters and its value. */
   public static final int OVERHEAD_BYTES = 64;
 
-  private final Fold fold = new Fold();
   private final NavigableMap<RegisterKey, HeldKey> keys = new TreeMap<>();
   private Ballot floor = Ballot.NONE;
   private ReservedRounds rounds = ReservedRounds.NONE;
@@ -154,7 +153,18 @@ public final class RegisterMemory {
    * @throws IllegalStateException if it does not fit: the journal is damaged
    */
   public void apply(RegisterEvent event) {
-    event.accept(fold);
+    switch (event) {
+      case Accepted accepted ->
+          put(
+              accepted.key(),
+              held(accepted.key()).accepting(accepted.proposal(), accepted.promised()));
+      case Promised promised ->
+          put(promised.key(), held(promised.key()).promising(promised.ballot()));
+      case Erased erased -> onErased(erased);
+      case RoundsReserved reserved -> rounds = rounds.then(reserved.incarnation(), reserved.upTo());
+      case FloorRaised raised -> onFloorRaised(raised);
+      case StandingChanged changed -> onStandingChanged(changed);
+    }
   }
 
   /**
@@ -198,49 +208,29 @@ public final class RegisterMemory {
     return keys + ", floor " + floor + ", " + rounds;
   }
 
-  private final class Fold implements RegisterEvent.Handler {
-    @Override
-    public void onPromised(Promised event) {
-      put(event.key(), held(event.key()).promising(event.ballot()));
+  private void onErased(Erased event) {
+    HeldKey held = keys.remove(event.key());
+    if (held == null) {
+      throw new IllegalStateException(event + ": the acceptor does not hold this key");
     }
+    totalBytes -= held.sizeBytes(event.key());
+    floor = Ballot.max(floor, held.state().promised());
+  }
 
-    @Override
-    public void onAccepted(Accepted event) {
-      put(event.key(), held(event.key()).accepting(event.proposal(), event.promised()));
+  private void onFloorRaised(FloorRaised event) {
+    if (!event.floor().isAtLeast(floor)) {
+      throw new IllegalStateException(event + " after floor " + floor);
     }
+    floor = event.floor();
+    keys.replaceAll((key, held) -> held.ofUnknownPast());
+  }
 
-    @Override
-    public void onErased(Erased event) {
-      HeldKey held = keys.remove(event.key());
-      if (held == null) {
-        throw new IllegalStateException(event + ": the acceptor does not hold this key");
-      }
-      totalBytes -= held.sizeBytes(event.key());
-      floor = Ballot.max(floor, held.state().promised());
-    }
-
-    @Override
-    public void onFloorRaised(FloorRaised event) {
-      if (!event.floor().isAtLeast(floor)) {
-        throw new IllegalStateException(event + " after floor " + floor);
-      }
-      floor = event.floor();
-      keys.replaceAll((key, held) -> held.ofUnknownPast());
-    }
-
-    @Override
-    public void onStandingChanged(StandingChanged event) {
-      standing = event.standing();
-      Ballot promised = event.promised();
-      promisedForAll = Ballot.max(promisedForAll, promised);
-      floor = Ballot.max(floor, promised);
-      keys.replaceAll((key, held) ->
-          promised.isAbove(held.state().promised()) ? held.promising(promised) : held);
-    }
-
-    @Override
-    public void onRoundsReserved(RoundsReserved event) {
-      rounds = rounds.then(event.incarnation(), event.upTo());
-    }
+  private void onStandingChanged(StandingChanged event) {
+    standing = event.standing();
+    Ballot promised = event.promised();
+    promisedForAll = Ballot.max(promisedForAll, promised);
+    floor = Ballot.max(floor, promised);
+    keys.replaceAll(
+        (key, held) -> promised.isAbove(held.state().promised()) ? held.promising(promised) : held);
   }
 }

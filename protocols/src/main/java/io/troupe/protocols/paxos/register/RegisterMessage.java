@@ -15,35 +15,9 @@ public sealed interface RegisterMessage {
   /** Returns the role of the receiving node that the message is meant for. */
   PaxosRole receiver();
 
-  /** Calls the one matching method of {@code handler}. */
-  void accept(Handler handler);
-
   /** A message about one key. */
   sealed interface OfKey extends RegisterMessage {
     RegisterKey key();
-  }
-
-  /** Has one method for each message. A role overrides those that it is sent. */
-  interface Handler {
-    default void onPrepare(Prepare message) {}
-
-    default void onPromise(Promise message) {}
-
-    default void onAccept(Accept message) {}
-
-    default void onAccepted(Accepted message) {}
-
-    default void onRejected(Rejected message) {}
-
-    default void onRefused(Refused message) {}
-
-    default void onErase(Erase message) {}
-
-    default void onErased(Erased message) {}
-
-    default void onIntroduce(Introduce message) {}
-
-    default void onIntroduced(Introduced message) {}
   }
 
   /** Phase 1(a): promise not to accept anything below {@code ballot}, and say what you hold. */
@@ -51,11 +25,6 @@ public sealed interface RegisterMessage {
     @Override
     public PaxosRole receiver() {
       return PaxosRole.ACCEPTOR;
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onPrepare(this);
     }
   }
 
@@ -75,11 +44,6 @@ public sealed interface RegisterMessage {
     @Override
     public PaxosRole receiver() {
       return PaxosRole.PROPOSER;
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onPromise(this);
     }
   }
 
@@ -102,11 +66,6 @@ public sealed interface RegisterMessage {
     public PaxosRole receiver() {
       return PaxosRole.ACCEPTOR;
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onAccept(this);
-    }
   }
 
   /** Phase 2(b): it has accepted the state under {@code ballot}. */
@@ -114,11 +73,6 @@ public sealed interface RegisterMessage {
     @Override
     public PaxosRole receiver() {
       return PaxosRole.PROPOSER;
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onAccepted(this);
     }
   }
 
@@ -142,11 +96,6 @@ public sealed interface RegisterMessage {
     public PaxosRole receiver() {
       return PaxosRole.PROPOSER;
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onRejected(this);
-    }
   }
 
   /** The acceptor has no room: it neither promises nor accepts {@code ballot}. */
@@ -154,11 +103,6 @@ public sealed interface RegisterMessage {
     @Override
     public PaxosRole receiver() {
       return PaxosRole.PROPOSER;
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onRefused(this);
     }
   }
 
@@ -168,11 +112,6 @@ public sealed interface RegisterMessage {
     public PaxosRole receiver() {
       return PaxosRole.ACCEPTOR;
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onErase(this);
-    }
   }
 
   /** It does not hold that tombstone, or not any more. */
@@ -180,11 +119,6 @@ public sealed interface RegisterMessage {
     @Override
     public PaxosRole receiver() {
       return PaxosRole.PROPOSER;
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onErased(this);
     }
   }
 
@@ -199,11 +133,6 @@ public sealed interface RegisterMessage {
     public PaxosRole receiver() {
       return PaxosRole.ACCEPTOR;
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onIntroduce(this);
-    }
   }
 
   /**
@@ -215,11 +144,6 @@ public sealed interface RegisterMessage {
     @Override
     public PaxosRole receiver() {
       return PaxosRole.ACCEPTOR;
-    }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onIntroduced(this);
     }
   }
 }

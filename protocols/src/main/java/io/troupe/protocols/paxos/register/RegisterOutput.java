@@ -9,19 +9,6 @@ import java.util.List;
  * already durable when the role emits it: see {@link io.troupe.protocols.Outbox}.
  */
 public sealed interface RegisterOutput {
-  /** Calls the one matching method of {@code handler}. */
-  void accept(Handler handler);
-
-  /** Has one method for each output. */
-  interface Handler {
-    void onPersist(Persist output);
-
-    void onSend(Send output);
-
-    void onFinished(Finished output);
-
-    void onPhaseChanged(PhaseChanged output);
-  }
 
   /**
    * Append these events to the role's journal, all or nothing and after all earlier writes; when
@@ -34,28 +21,13 @@ public sealed interface RegisterOutput {
     public Persist {
       events = List.copyOf(events);
     }
-
-    @Override
-    public void accept(Handler handler) {
-      handler.onPersist(this);
-    }
   }
 
   /** Send a message, perhaps to a role of the same node. It may get lost. */
-  record Send(NodeId to, RegisterMessage message) implements RegisterOutput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onSend(this);
-    }
-  }
+  record Send(NodeId to, RegisterMessage message) implements RegisterOutput {}
 
   /** Tell the client of request {@code id} the outcome. */
-  record Finished(long id, RegisterKey key, ChangeOutcome outcome) implements RegisterOutput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onFinished(this);
-    }
-  }
+  record Finished(long id, RegisterKey key, ChangeOutcome outcome) implements RegisterOutput {}
 
   /**
    * The work on a key entered another phase. Only people and tests need to know.
@@ -64,10 +36,5 @@ public sealed interface RegisterOutput {
    * @param why a phrase for a log line
    */
   record PhaseChanged(RegisterKey key, RegisterPhase phase, Ballot ballot, String why)
-      implements RegisterOutput {
-    @Override
-    public void accept(Handler handler) {
-      handler.onPhaseChanged(this);
-    }
-  }
+      implements RegisterOutput {}
 }

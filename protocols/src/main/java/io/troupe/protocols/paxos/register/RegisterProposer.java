@@ -69,7 +69,21 @@ public final class RegisterProposer {
 
   /** Takes one input; returns what the shell must do, in order. */
   public List<RegisterOutput> on(RegisterInput input, long nowNanos) {
-    input.accept(new Inputs(nowNanos));
+    switch (input) {
+      case RegisterInput.Received received -> onReceived(received, nowNanos);
+      case RegisterInput.Persisted persisted -> context.outbox.persisted(persisted.write());
+      case RegisterInput.Request request ->
+          add(
+              request.key(),
+              new Task(request.id(), request.change(), false, deadline(nowNanos)),
+              nowNanos);
+      case RegisterInput.Tick _ -> onTick(nowNanos);
+      case RegisterInput.Collect collect ->
+          add(
+              collect.key(),
+              new Task(collect.id(), Change.READ, true, deadline(nowNanos)),
+              nowNanos);
+    }
     return context.outbox.drain();
   }
 
@@ -127,89 +141,47 @@ public final class RegisterProposer {
     wakes.add(line.wake);
   }
 
-  private final class Inputs implements RegisterInput.Handler {
-    private final long nowNanos;
-
-    private Inputs(long nowNanos) {
-      this.nowNanos = nowNanos;
-    }
-
-    @Override
-    public void onTick() {
-      List<Wake> due = wakes.stream().takeWhile(wake -> wake.atNanos <= nowNanos).toList();
-      for (Wake wake : due) {
-        Line line = lines.get(wake.key);
-        if (line != null) {
-          line.work.tick(nowNanos);
-          goOn(wake.key, line, nowNanos);
-        }
-      }
-    }
-
-    @Override
-    public void onReceived(RegisterInput.Received input) {
-      if (input.message() instanceof RegisterMessage.Rejected rejected) {
-        context.saw(rejected.promised());
-        context.sticky.rejected(rejected.key(), rejected.ballot());
-      }
-      if (input.message() instanceof RegisterMessage.OfKey message) {
-        received(input.from(), message);
-      }
-    }
-
-    private void received(NodeId from, RegisterMessage.OfKey message) {
-      Line line = lines.get(message.key());
+  private void onTick(long nowNanos) {
+    List<Wake> due = wakes.stream().takeWhile(wake -> wake.atNanos <= nowNanos).toList();
+    for (Wake wake : due) {
+      Line line = lines.get(wake.key);
       if (line != null) {
-        message.accept(new Messages(from, line.work, nowNanos));
-        goOn(message.key(), line, nowNanos);
+        line.work.tick(nowNanos);
+        goOn(wake.key, line, nowNanos);
       }
-    }
-
-    @Override
-    public void onPersisted(RegisterInput.Persisted input) {
-      context.outbox.persisted(input.write());
-    }
-
-    @Override
-    public void onRequest(RegisterInput.Request input) {
-      add(input.key(), new Task(input.id(), input.change(), false, deadline()), nowNanos);
-    }
-
-    @Override
-    public void onCollect(RegisterInput.Collect input) {
-      add(input.key(), new Task(input.id(), Change.READ, true, deadline()), nowNanos);
-    }
-
-    private long deadline() {
-      return nowNanos + context.settings.operationTimeoutNanos();
     }
   }
 
-  private record Messages(NodeId from, KeyWork work, long nowNanos)
-      implements RegisterMessage.Handler {
-    @Override
-    public void onPromise(RegisterMessage.Promise message) {
-      work.promised(from, message, nowNanos);
+  private void onReceived(RegisterInput.Received input, long nowNanos) {
+    if (input.message() instanceof RegisterMessage.Rejected rejected) {
+      context.saw(rejected.promised());
+      context.sticky.rejected(rejected.key(), rejected.ballot());
     }
-
-    @Override
-    public void onAccepted(RegisterMessage.Accepted message) {
-      work.accepted(from, message, nowNanos);
+    if (input.message() instanceof RegisterMessage.OfKey message) {
+      received(input.from(), message, nowNanos);
     }
+  }
 
-    @Override
-    public void onRejected(RegisterMessage.Rejected message) {
-      work.rejected(from, message, nowNanos);
+  private void received(NodeId from, RegisterMessage.OfKey message, long nowNanos) {
+    Line line = lines.get(message.key());
+    if (line != null) {
+      onMessage(from, line.work, message, nowNanos);
+      goOn(message.key(), line, nowNanos);
     }
+  }
 
-    @Override
-    public void onRefused(RegisterMessage.Refused message) {
-      work.refused(from, message);
-    }
+  private long deadline(long nowNanos) {
+    return nowNanos + context.settings.operationTimeoutNanos();
+  }
 
-    @Override
-    public void onErased(RegisterMessage.Erased message) {
-      work.erased(from, message);
+  private void onMessage(NodeId from, KeyWork work, RegisterMessage.OfKey message, long nowNanos) {
+    switch (message) {
+      case RegisterMessage.Accepted accepted -> work.accepted(from, accepted, nowNanos);
+      case RegisterMessage.Promise promise -> work.promised(from, promise, nowNanos);
+      case RegisterMessage.Rejected rejected -> work.rejected(from, rejected, nowNanos);
+      case RegisterMessage.Refused refused -> work.refused(from, refused);
+      case RegisterMessage.Erased erased -> work.erased(from, erased);
+      case RegisterMessage.Accept _, RegisterMessage.Prepare _, RegisterMessage.Erase _ -> {}
     }
   }
 }

@@ -144,11 +144,14 @@ final class RegisterContention {
   private void propose(NodeId node, RegisterInput input) {
     RegisterProposer proposer = requireNonNull(proposers.get(node));
     for (RegisterOutput output : proposer.on(input, nowNanos)) {
-      if (output instanceof RegisterOutput.Persist persist) {
-        after(sync(), () -> propose(node, new RegisterInput.Persisted(persist.write())));
-      } else if (output instanceof RegisterOutput.Finished finished) {
-        count(finished);
-        next(node);
+      switch (output) {
+        case RegisterOutput.Persist persist ->
+            after(sync(), () -> propose(node, new RegisterInput.Persisted(persist.write())));
+        case RegisterOutput.Finished finished -> {
+          count(finished);
+          next(node);
+        }
+        case RegisterOutput.Send _, RegisterOutput.PhaseChanged _ -> {}
       }
       send(node, output);
     }
@@ -198,13 +201,13 @@ final class RegisterContention {
   private void count(RegisterOutput.Finished finished) {
     long began = requireNonNull(asked.remove(finished.id()));
     longestNanos = Math.max(longestNanos, nowNanos - began);
-    if (finished.outcome() instanceof ChangeOutcome.Committed done) {
-      committed++;
-      value = valueOf(done.after());
-    } else if (finished.outcome() instanceof ChangeOutcome.Rejected) {
-      rejected++;
-    } else {
-      unknown++;
+    switch (finished.outcome()) {
+      case ChangeOutcome.Committed done -> {
+        committed++;
+        value = valueOf(done.after());
+      }
+      case ChangeOutcome.Rejected _ -> rejected++;
+      case ChangeOutcome.Unknown _ -> unknown++;
     }
   }
 

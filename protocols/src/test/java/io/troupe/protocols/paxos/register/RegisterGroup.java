@@ -215,14 +215,16 @@ final class RegisterGroup {
             ? acceptor.on(input, nowNanos)
             : Optional.ofNullable(proposer).orElseThrow().on(input, nowNanos);
     for (RegisterOutput output : outputs) {
-      if (output instanceof RegisterOutput.Persist persist) {
-        input(node, new RegisterInput.Persisted(persist.write()));
-      } else if (output instanceof RegisterOutput.Send send) {
-        Envelope envelope = new Envelope(node, send.to(), send.message());
-        sent.add(envelope);
-        wire.add(envelope);
-      } else if (output instanceof RegisterOutput.Finished done) {
-        finished.add(done);
+      switch (output) {
+        case RegisterOutput.Persist persist ->
+            input(node, new RegisterInput.Persisted(persist.write()));
+        case RegisterOutput.Send send -> {
+          Envelope envelope = new Envelope(node, send.to(), send.message());
+          sent.add(envelope);
+          wire.add(envelope);
+        }
+        case RegisterOutput.Finished done -> finished.add(done);
+        case RegisterOutput.PhaseChanged _ -> {}
       }
     }
   }
@@ -232,7 +234,7 @@ final class RegisterGroup {
   }
 
   static Change write(String text) {
-    return Change.write(Bytes.wrap(text.getBytes(UTF_8)));
+    return _ -> RegisterState.of(Bytes.wrap(text.getBytes(UTF_8)));
   }
 
   static Change append(String text) {

@@ -54,8 +54,8 @@ class RegisterRulesTest {
     group.change(P, write("x"));
     int before = accepts();
 
-    ChangeOutcome failed = group.change(Q, Change.compareAndSet(state("no"), state("y")));
-    ChangeOutcome done = group.change(Q, Change.compareAndSet(state("x"), state("y")));
+    ChangeOutcome failed = group.change(Q, compareAndSet(state("no"), state("y")));
+    ChangeOutcome done = group.change(Q, compareAndSet(state("x"), state("y")));
 
     assertThat(failed).isEqualTo(committed(state("x"), state("x")));
     assertThat(done).isEqualTo(committed(state("x"), state("y")));
@@ -318,5 +318,9 @@ class RegisterRulesTest {
   private int accepts() {
     return (int)
         group.sent.stream().filter(it -> it.message() instanceof RegisterMessage.Accept).count();
+  }
+
+  private static Change compareAndSet(RegisterState expected, RegisterState update) {
+    return state -> state.equals(expected) ? update : state;
   }
 }

@@ -100,23 +100,21 @@ public final class Forwarding {
   }
 
   private Bytes encoded(Request request) {
-    if (request instanceof Request.Read read) {
-      return Bytes.wrap(queries.encode(read.query()));
-    } else if (request instanceof Request.ReadIndex) {
-      return Bytes.EMPTY;
-    }
-    return request instanceof Request.Change change
-        ? change.encoded()
-        : ((Request.Write) request).command();
+    return switch (request) {
+      case Request.Write write -> write.command();
+      case Request.Read read -> Bytes.wrap(queries.encode(read.query()));
+      case Request.ReadIndex _ -> Bytes.EMPTY;
+      case Request.Change change -> change.encoded();
+    };
   }
 
   private static Kind kindOf(Request request) {
-    if (request instanceof Request.Read) {
-      return Kind.READ;
-    } else if (request instanceof Request.ReadIndex) {
-      return Kind.READ_INDEX;
-    }
-    return request instanceof Request.Change ? Kind.CHANGE_MEMBERS : Kind.WRITE;
+    return switch (request) {
+      case Request.Write _ -> Kind.WRITE;
+      case Request.Read _ -> Kind.READ;
+      case Request.ReadIndex _ -> Kind.READ_INDEX;
+      case Request.Change _ -> Kind.CHANGE_MEMBERS;
+    };
   }
 
   /**
@@ -178,16 +176,17 @@ public final class Forwarding {
     if (known == null) {
       return false; // given up already
     }
-    return outcome.match(
-        committed -> {
-          known.request.replyTo().committedEncoded(committed.reply(), committed.index());
-          return false;
-        },
-        rejected -> onRejected(known.request, rejected),
-        unknown -> {
-          known.request.replyTo().unknown(unknown.text());
-          return false;
-        });
+    return switch (outcome) {
+      case CarriedOutcome.Committed committed -> {
+        known.request.replyTo().committedEncoded(committed.reply(), committed.index());
+        yield false;
+      }
+      case CarriedOutcome.Rejected rejected -> onRejected(known.request, rejected);
+      case CarriedOutcome.Unknown unknown -> {
+        known.request.replyTo().unknown(unknown.text());
+        yield false;
+      }
+    };
   }
 
   /** Handles a refusal, which may be that the node does not lead, or not any more. */

@@ -16,8 +16,6 @@ import io.troupe.actors.internal.common.Replies;
 import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.actors.spi.Surroundings;
@@ -48,7 +46,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("deprecation") // three methods of HostedGroup are deprecated in Group
 public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
-  private final Compatibility compatibility;
   private final ReplicatedGroup<C, Q, R> group;
   private final Callers<ReplicaCommand, Outcome<R>> callers;
   private final Surroundings surroundings;
@@ -59,9 +56,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
       ReplicatedGroup<C, Q, R> group,
       ReplicaSettings settings,
       ByteBudget budget,
-      Surroundings surroundings,
-      Compatibility compatibility) {
-    this.compatibility = compatibility;
+      Surroundings surroundings) {
     this.group = group;
     this.users = new LeadershipUsers(group.id());
     this.surroundings = surroundings;
@@ -268,18 +263,17 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   public CompletionStage<Members> changeMembers(Collection<NodeId> from, Collection<NodeId> to) {
     List<NodeId> before = Members.of(from).voters();
     List<NodeId> voters = Members.of(to).voters();
-    boolean isNoChange = before.equals(voters);
-    if (!isNoChange && compatibility.supports(Feature.CHECKED_MEMBER_CHANGES)) {
+    if (!before.equals(voters)) {
       return change(voters, Optional.empty(), before);
     }
     return membersOfLeader()
-        .thenCompose(members -> {
+        .thenApply(members -> {
           if (!members.next().equals(before)) {
             throw new MembersChangeException.Refused(
                 "group %s: the change starts from %s, but the members are %s; repeat it with those"
                     .formatted(id(), before, members));
           }
-          return isNoChange ? CompletableFuture.completedStage(members) : changeMembers(voters);
+          return members;
         });
   }
 

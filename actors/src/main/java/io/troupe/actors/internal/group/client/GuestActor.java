@@ -62,7 +62,7 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
     this.alarm = setup.deadlines().newAlarm(() -> self.tell(new ReplicaCommand.Tick()));
     long firstId = context.surroundings().newRandom().nextLong();
     this.forwarding = new Forwarding(context, setup.queries(), setup.gateway(), firstId);
-    NodeId first = setup.voters().get(0);
+    NodeId first = setup.voters().getFirst();
     this.recipient = new GuestRecipient(new GroupRecipient(self, setup.gateway()), first);
     this.search = new LeaderSearch(this::candidates, recipient::watchIsDown);
     search.follow(Optional.of(first));

@@ -40,7 +40,7 @@ public sealed interface Request extends ClientCommand {
    * change, encoded, once that is committed.
    *
    * @param renewed see {@link RaftInput.ChangeMembers}
-   * @param from see there. Empty below compatibility level 3, where a leader may not decode it
+   * @param from see {@link RaftInput.ChangeMembers}
    */
   record Change(
       List<NodeId> voters,

@@ -113,15 +113,17 @@ final class LogActor {
 
     @Override
     protected void onMessage(Object message) {
-      if (message instanceof Turn) {
-        append(held.remove());
-        appendHeld();
-      } else if (message instanceof LogCommand.DeleteFreed) {
-        deleteEventsBefore(freed.first);
-      } else {
-        held.add((LogCommand.Append) message);
-        if (held.size() == 1) {
+      switch (message) {
+        case Turn _ -> {
+          append(held.remove());
           appendHeld();
+        }
+        case LogCommand.DeleteFreed _ -> deleteEventsBefore(freed.first);
+        default -> {
+          held.add((LogCommand.Append) message);
+          if (held.size() == 1) {
+            appendHeld();
+          }
         }
       }
     }
@@ -141,7 +143,7 @@ final class LogActor {
     @SuppressWarnings("ReferenceEquality") // an earlier event may equal the last
     private void append(LogCommand.Append command) {
       List<LogEvent> events = command.events();
-      LogEvent last = events.get(events.size() - 1);
+      LogEvent last = events.getLast();
       persistAllAsync(
           events,
           event -> {
@@ -155,17 +157,19 @@ final class LogActor {
 
     /** Keeps count of where the frames lie in the journal, to know what a compaction frees. */
     private void place(LogEvent event, long sequenceNr) {
-      if (event instanceof FrameAppended appended) {
-        frames.add(appended.frame().lastIndex(), sequenceNr);
-      } else if (event instanceof SuffixTruncated truncated) {
-        frames.removeFrom(truncated.fromIndex());
-      } else if (event instanceof LogCompacted compacted) {
-        long removedTo = frames.removeUpTo(compacted.start().index());
-        frames.shareUpTo(compacted.snapshot().index());
-        free(removedTo, frames.oldestOr(sequenceNr));
-      } else if (event instanceof SnapshotInstalled installed) {
-        frames.clear();
-        free(installed.snapshot().index(), sequenceNr);
+      switch (event) {
+        case FrameAppended appended -> frames.add(appended.frame().lastIndex(), sequenceNr);
+        case SuffixTruncated truncated -> frames.removeFrom(truncated.fromIndex());
+        case LogCompacted compacted -> {
+          long removedTo = frames.removeUpTo(compacted.start().index());
+          frames.shareUpTo(compacted.snapshot().index());
+          free(removedTo, frames.oldestOr(sequenceNr));
+        }
+        case SnapshotInstalled installed -> {
+          frames.clear();
+          free(installed.snapshot().index(), sequenceNr);
+        }
+        case LogEvent.Started _, LogEvent.TermStarted _, LogEvent.VoteCast _ -> {}
       }
     }
 

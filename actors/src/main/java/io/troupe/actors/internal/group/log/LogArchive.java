@@ -166,8 +166,8 @@ final class LogArchive {
     private ScratchFile.@Nullable Place place;
 
     private Run(List<Frame> frames) {
-      this.firstIndex = frames.get(0).firstIndex();
-      this.lastIndex = frames.get(frames.size() - 1).lastIndex();
+      this.firstIndex = frames.getFirst().firstIndex();
+      this.lastIndex = frames.getLast().lastIndex();
       this.inMemory = frames;
     }
 

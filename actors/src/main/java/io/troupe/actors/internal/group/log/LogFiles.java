@@ -34,12 +34,19 @@ final class LogFiles {
 
   /** Keeps a log that is being read back within its memory. Blocks. */
   void recovered(LogEvent event, RaftLog log) {
-    if (event instanceof LogEvent.FrameAppended appended) {
-      overflow.grown(log, appended.frame().sizeBytes(), Runnable::run);
-    } else if (event instanceof LogEvent.LogCompacted) {
-      log.archiveAllBut(retainedBytes, archive.writingOn(Runnable::run));
-      archivedTo = archive.writtenTo();
-      overflow.forgetUpTo(archivedTo);
+    switch (event) {
+      case LogEvent.FrameAppended appended ->
+          overflow.grown(log, appended.frame().sizeBytes(), Runnable::run);
+      case LogEvent.LogCompacted _ -> {
+        log.archiveAllBut(retainedBytes, archive.writingOn(Runnable::run));
+        archivedTo = archive.writtenTo();
+        overflow.forgetUpTo(archivedTo);
+      }
+      case LogEvent.Started _,
+          LogEvent.TermStarted _,
+          LogEvent.VoteCast _,
+          LogEvent.SuffixTruncated _,
+          LogEvent.SnapshotInstalled _ -> {}
     }
   }
 

@@ -95,7 +95,7 @@ final class LogOverflow {
   }
 
   private void move(List<Frame> frames) {
-    long last = frames.get(frames.size() - 1).lastIndex();
+    long last = frames.getLast().lastIndex();
     try {
       ScratchFile file = fileFor(last);
       for (Frame frame : frames) {
@@ -142,7 +142,7 @@ final class LogOverflow {
   RaftMessage readBack(RaftMessage message) {
     if (message instanceof AppendEntries append
         && !append.frames().isEmpty()
-        && append.frames().get(0).firstIndex() <= movedTo) {
+        && append.frames().getFirst().firstIndex() <= movedTo) {
       return append.inMemory();
     }
     return message;

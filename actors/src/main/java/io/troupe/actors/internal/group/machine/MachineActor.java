@@ -165,15 +165,21 @@ final class MachineActor {
 
   /** There is no state any more. Replicas that were away get an empty snapshot. */
   private Behavior<MachineCommand> handleDestroyed(MachineCommand command) {
-    if (command instanceof MachineCommand.TakeSnapshot take) {
-      files.tell(new SnapshotCommand.Save(take.position(), out -> {}));
-    } else if (command instanceof MachineCommand.Freeze freeze) {
-      files.tell(new SnapshotCommand.Frozen(freeze.position(), InputStream::nullInputStream));
-    } else if (command instanceof MachineCommand.Compacted compacted) {
-      files.tell(compacted.what());
-    } else if (isBatch(command)) {
-      command.giveUp(ReplicaMachine.DESTROYED);
-      done.accept(0);
+    switch (command) {
+      case MachineCommand.TakeSnapshot take ->
+          files.tell(new SnapshotCommand.Save(take.position(), _ -> {}));
+      case MachineCommand.Freeze freeze ->
+          files.tell(new SnapshotCommand.Frozen(freeze.position(), InputStream::nullInputStream));
+      case MachineCommand.Compacted compacted -> files.tell(compacted.what());
+      case MachineCommand.Apply _, MachineCommand.Query _ -> {
+        command.giveUp(ReplicaMachine.DESTROYED);
+        done.accept(0);
+      }
+      case MachineCommand.CheckDurable _,
+          MachineCommand.Restore _,
+          MachineCommand.Destroy _,
+          MachineCommand.Restored _,
+          MachineCommand.RestoreFailed _ -> {}
     }
     return Behaviors.same();
   }

@@ -30,12 +30,12 @@ final class CommandBatch {
 
   /** Whether even the last who waits asked before {@code deadlineNanos}. */
   boolean isOlderThan(long deadlineNanos) {
-    return requests.get(requests.size() - 1).askedNanos() - deadlineNanos < 0;
+    return requests.getLast().askedNanos() - deadlineNanos < 0;
   }
 
   /** Returns whether the first who waits asked before {@code nanos}. */
   boolean beganBefore(long nanos) {
-    return requests.get(0).askedNanos() - nanos < 0;
+    return requests.getFirst().askedNanos() - nanos < 0;
   }
 
   int sizeBytes() {

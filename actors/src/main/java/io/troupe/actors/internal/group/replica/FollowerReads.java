@@ -54,7 +54,7 @@ final class FollowerReads {
   /** Asks {@code leader} on behalf of all reads that wait. */
   void ask(NodeId leader) {
     if (!gathered.isEmpty()) {
-      long oldest = gathered.get(0).askedNanos();
+      long oldest = gathered.getFirst().askedNanos();
       Batch batch = new Batch(takeGathered(), context.now());
       router.forward(new Request.ReadIndex(batch, oldest), leader);
     }

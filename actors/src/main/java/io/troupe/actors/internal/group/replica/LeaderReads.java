@@ -118,7 +118,7 @@ final class LeaderReads {
               context.self(), now, support -> replica.tell(new Supported(id, support)))) {
         sharedNanos.put(id, now);
       } else {
-        step.accept(new RaftInput.Read(id, round.byQuorum));
+        step.accept(new RaftInput.Read(id, round.byQuorum, Map.of()));
       }
     }
   }

@@ -27,16 +27,17 @@ record LeaderRole(
 
   @Override
   public void onRequest(Request request) {
-    if (request instanceof Request.Change change) {
-      membersChange.begin(change);
-      return;
+    switch (request) {
+      case Request.Write write -> {
+        writes.add(write);
+        timer.flushSoon();
+      }
+      case Request.Read _, Request.ReadIndex _ -> {
+        reads.add(request);
+        timer.flushSoon();
+      }
+      case Request.Change change -> membersChange.begin(change);
     }
-    if (request instanceof Request.Write write) {
-      writes.add(write);
-    } else {
-      reads.add(request);
-    }
-    timer.flushSoon();
   }
 
   @Override

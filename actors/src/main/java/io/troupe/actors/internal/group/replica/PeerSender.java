@@ -3,8 +3,6 @@ package io.troupe.actors.internal.group.replica;
 import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.RaftItem;
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftMessage;
@@ -20,20 +18,16 @@ final class PeerSender {
   private final GroupId group;
   private final RaftReplica raft;
   private final Gateway gateway;
-  private final Compatibility compatibility;
   private final Map<NodeId, Integer> percentages = new HashMap<>();
 
-  PeerSender(GroupId group, RaftReplica raft, Gateway gateway, Compatibility compatibility) {
-    this.compatibility = compatibility;
+  PeerSender(GroupId group, RaftReplica raft, Gateway gateway) {
     this.group = group;
     this.raft = raft;
     this.gateway = gateway;
   }
 
   void send(NodeId to, RaftMessage message) {
-    if (!(message instanceof RaftMessage.KeepLog) || compatibility.supports(Feature.KEPT_LOGS)) {
-      gateway.tell(new GatewayCommand.Send(to, new RaftItem(group, raft.header(), message)));
-    }
+    gateway.tell(new GatewayCommand.Send(to, new RaftItem(group, raft.header(), message)));
   }
 
   /**

@@ -74,7 +74,7 @@ final class PendingFrames {
    */
   void expire(long deadlineNanos, String why) {
     for (Pending next : frames) {
-      if (!next.requests.isEmpty() && next.requests.get(0).askedNanos() - deadlineNanos <= 0) {
+      if (!next.requests.isEmpty() && next.requests.getFirst().askedNanos() - deadlineNanos <= 0) {
         next.giveUp(why);
       }
     }

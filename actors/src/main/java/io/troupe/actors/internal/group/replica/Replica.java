@@ -90,7 +90,7 @@ final class Replica {
     this.timer =
         new ReplicaTimer(context, self, setup.node().deadlines(), setup.node().elections());
     this.operatorLog = new OperatorLog(context);
-    this.peers = new PeerSender(context.group(), raft, gateway, setup.compatibility());
+    this.peers = new PeerSender(context.group(), raft, gateway);
     this.copies = new Copies(setup, self, peers, step);
     raft.limitCopies(copies);
     this.received = new ForwardedRequests(context, queries, setup.group().replies());
@@ -237,7 +237,9 @@ final class Replica {
         limitLog();
         LogPosition known = raft.log().snapshot();
         boolean isNewer = durable.index() > known.index();
-        step(new RaftInput.SnapshotTaken(isNewer ? raft.log().before(durable.index() + 1) : known));
+        step(
+            new RaftInput.SnapshotTaken(
+                isNewer ? raft.log().before(durable.index() + 1) : known, 0));
       }
       case LogReply.RoomChanged _ -> limitLog();
       case MachineReply.Restored _ -> {
@@ -264,23 +266,43 @@ final class Replica {
   }
 
   private void onInput(RaftInput input) {
-    if (input instanceof RaftInput.PeerReachable found) {
-      router.onReachable(found.node());
-    } else if (input instanceof RaftInput.PeerUnreachable lost) {
-      if (raft.isResting() && raft.leader().equals(Optional.of(lost.node())) && !router.isBusy()) {
-        timer.delayElection();
+    switch (input) {
+      case RaftInput.PeerReachable found -> router.onReachable(found.node());
+      case RaftInput.PeerUnreachable lost -> {
+        if (raft.isResting()
+            && raft.leader().equals(Optional.of(lost.node()))
+            && !router.isBusy()) {
+          timer.delayElection();
+        }
+        router.onUnreachable(lost.node());
+        copies.end(lost.node());
       }
-      router.onUnreachable(lost.node());
-      copies.end(lost.node());
-    } else if (input instanceof RaftInput.SnapshotTaken taken) {
-      data.log().snapshotHas(taken.writtenBytes());
-    } else if (input instanceof RaftInput.SnapshotChunkStored stored) {
-      if (raft.lacksState() || stored.position().index() > raft.commitIndex()) {
-        data.catchUp().onStored(stored.nextOffset(), stored.file().lengthBytes());
+      case RaftInput.SnapshotTaken taken -> data.log().snapshotHas(taken.writtenBytes());
+      case RaftInput.SnapshotChunkStored stored -> {
+        if (raft.lacksState() || stored.position().index() > raft.commitIndex()) {
+          data.catchUp().onStored(stored.nextOffset(), stored.file().lengthBytes());
+        }
+        if (stored.complete()) {
+          data.log().snapshotHas(stored.file().lengthBytes());
+        }
       }
-      if (stored.complete()) {
-        data.log().snapshotHas(stored.file().lengthBytes());
-      }
+      case RaftInput.Received _,
+          RaftInput.Persisted _,
+          RaftInput.Propose _,
+          RaftInput.Read _,
+          RaftInput.Tick _,
+          RaftInput.SnapshotFailed _,
+          RaftInput.ShortenLog _,
+          RaftInput.LimitLog _,
+          RaftInput.SnapshotBeingRead _,
+          RaftInput.SnapshotUnavailable _,
+          RaftInput.TransferLeadership _,
+          RaftInput.LeadFirst _,
+          RaftInput.ChangeMembers _,
+          RaftInput.GoOnAlone _,
+          RaftInput.CopyPermitted _,
+          RaftInput.RequestUnanswered _,
+          RaftInput.RequestRefused _ -> {}
     }
     step(input);
     if (input instanceof RaftInput.ShortenLog) {

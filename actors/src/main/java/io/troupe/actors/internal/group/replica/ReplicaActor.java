@@ -19,7 +19,6 @@ import io.troupe.actors.internal.group.snapshot.SnapshotReply;
 import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.internal.wire.ClientRequest;
-import io.troupe.actors.spi.Compatibility;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RaftReplica;
@@ -62,7 +61,6 @@ public final class ReplicaActor {
       ReplicaStorage storage,
       NodeResources node,
       Witness witness,
-      Compatibility compatibility,
       ReplicaIncarnations incarnations,
       Promises promises,
       AtomicReference<LogPosition> copyNeeded,

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Carries out what the protocol of one replica asks for. Belongs to the replica actor. */
-final class ReplicaOutputs implements Output.Handler {
+final class ReplicaOutputs {
   /**
    * Entries that the log has dropped.
    *
@@ -73,7 +73,7 @@ final class ReplicaOutputs implements Output.Handler {
 
   void carryOut(List<Output> todo) {
     for (Output output : todo) {
-      output.accept(this);
+      dispatch(output);
     }
     if (hasOtherLog && !raft.isBehind()) {
       hasOtherLog = false;
@@ -104,13 +104,38 @@ final class ReplicaOutputs implements Output.Handler {
     writes.giveUp("the replica stopped");
   }
 
-  @Override
-  public void onPersist(Output.Persist output) {
+  private void dispatch(Output output) {
+    switch (output) {
+      case Output.Send send -> peers.send(send.to(), data.log().inMemory(send.message()));
+      case Output.Persist persist -> onPersist(persist);
+      case Output.Apply apply -> onApply(apply);
+      case Output.ProposalAppended appended -> onProposalAppended(appended);
+      case Output.ReadReady ready -> reads.onReady(ready);
+      case Output.ProposalRefused refused -> onProposalRefused(refused);
+      case Output.ReadRefused refused -> reads.onRefused(refused);
+      case Output.TakeSnapshot take -> data.machine().takeSnapshot(take.position());
+      case Output.SendSnapshotChunk chunk -> onSendSnapshotChunk(chunk);
+      case Output.StoreSnapshotChunk chunk -> onStoreSnapshotChunk(chunk);
+      case Output.RestoreSnapshot restore -> onRestoreSnapshot(restore);
+      case Output.RoleChanged changed -> onRoleChanged(changed);
+      case Output.MembersCommitted committed -> onMembersCommitted(committed);
+      case Output.OtherGroup other -> operatorLog.otherGroup(other.node());
+      case Output.EntriesLost lost -> operatorLog.entriesLost(lost.node());
+    }
+  }
+
+  private void onPersist(Output.Persist output) {
     for (LogEvent event : output.events()) {
-      if (event instanceof LogEvent.LogCompacted compacted) {
-        frees(output.write(), compacted.snapshot(), compacted.start());
-      } else if (event instanceof LogEvent.SnapshotInstalled installed) {
-        frees(output.write(), installed.snapshot(), installed.snapshot());
+      switch (event) {
+        case LogEvent.LogCompacted compacted ->
+            frees(output.write(), compacted.snapshot(), compacted.start());
+        case LogEvent.SnapshotInstalled installed ->
+            frees(output.write(), installed.snapshot(), installed.snapshot());
+        case LogEvent.Started _,
+            LogEvent.TermStarted _,
+            LogEvent.VoteCast _,
+            LogEvent.FrameAppended _,
+            LogEvent.SuffixTruncated _ -> {}
       }
     }
     guard.onPersist(output);
@@ -122,43 +147,28 @@ final class ReplicaOutputs implements Output.Handler {
     compactions.add(new Compaction(write, freed));
   }
 
-  @Override
-  public void onSend(Output.Send output) {
-    peers.send(output.to(), data.log().inMemory(output.message()));
-  }
-
-  @Override
-  public void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
+  private void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
     if (copies.needsReading(output)) {
       data.snapshots().tell(new SnapshotCommand.SendChunk(output));
     }
   }
 
-  @Override
-  public void onApply(Output.Apply output) {
+  private void onApply(Output.Apply output) {
     data.catchUp().onApply();
     data.machine().apply(output.frames(), writes.takeCommitted(output.frames()));
   }
 
-  @Override
-  public void onRestoreSnapshot(Output.RestoreSnapshot output) {
+  private void onRestoreSnapshot(Output.RestoreSnapshot output) {
     data.catchUp().onRestoring();
     data.machine().restore(output.position());
   }
 
-  @Override
-  public void onTakeSnapshot(Output.TakeSnapshot output) {
-    data.machine().takeSnapshot(output.position());
-  }
-
-  @Override
-  public void onStoreSnapshotChunk(Output.StoreSnapshotChunk output) {
+  private void onStoreSnapshotChunk(Output.StoreSnapshotChunk output) {
     data.catchUp().onChunk(context.now());
     data.snapshots().tell(new SnapshotCommand.StoreChunk(output));
   }
 
-  @Override
-  public void onProposalAppended(Output.ProposalAppended output) {
+  private void onProposalAppended(Output.ProposalAppended output) {
     if (output.id() == MembersChange.ID) {
       membersChange.appended(output);
     } else {
@@ -166,8 +176,7 @@ final class ReplicaOutputs implements Output.Handler {
     }
   }
 
-  @Override
-  public void onProposalRefused(Output.ProposalRefused output) {
+  private void onProposalRefused(Output.ProposalRefused output) {
     if (output.id() == MembersChange.ID) {
       membersChange.refused(output.reason());
     } else {
@@ -175,18 +184,7 @@ final class ReplicaOutputs implements Output.Handler {
     }
   }
 
-  @Override
-  public void onReadReady(Output.ReadReady output) {
-    reads.onReady(output);
-  }
-
-  @Override
-  public void onReadRefused(Output.ReadRefused output) {
-    reads.onRefused(output);
-  }
-
-  @Override
-  public void onMembersCommitted(Output.MembersCommitted output) {
+  private void onMembersCommitted(Output.MembersCommitted output) {
     Members members = output.members();
     operatorLog.members(members);
     if (members.isDestroyed()) {
@@ -200,18 +198,7 @@ final class ReplicaOutputs implements Output.Handler {
     }
   }
 
-  @Override
-  public void onOtherGroup(Output.OtherGroup output) {
-    operatorLog.otherGroup(output.node());
-  }
-
-  @Override
-  public void onEntriesLost(Output.EntriesLost output) {
-    operatorLog.entriesLost(output.node());
-  }
-
-  @Override
-  public void onRoleChanged(Output.RoleChanged output) {
+  private void onRoleChanged(Output.RoleChanged output) {
     boolean isLeader = output.role() == RoleKind.LEADER;
     if (wasLeader && !isLeader) {
       copies.endAll();

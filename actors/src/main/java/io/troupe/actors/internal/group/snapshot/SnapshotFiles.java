@@ -110,7 +110,7 @@ final class SnapshotFiles {
   /** Returns the size of the newest snapshot, or 0 if there is none. */
   long newestBytes() throws IOException {
     List<Path> all = list().stream().filter(file -> parse(file).isPresent()).toList();
-    return all.isEmpty() ? 0 : Files.size(all.get(all.size() - 1));
+    return all.isEmpty() ? 0 : Files.size(all.getLast());
   }
 
   /** Returns the positions of all snapshots. */

@@ -84,7 +84,7 @@ public final class RegisterAcceptorActor extends RegisterRole {
   }
 
   @Override
-  public void onPersist(RegisterOutput.Persist output) {
+  void onPersist(RegisterOutput.Persist output) {
     super.onPersist(output);
     compaction.persisted(output.events().size());
   }

@@ -120,14 +120,14 @@ public final class RegisterHandle<S> implements ReplicatedRegister<S> {
   }
 
   private RegisterOutcome<S> decoded(ChangeOutcome outcome) {
-    if (outcome instanceof ChangeOutcome.Committed it) {
-      return new RegisterOutcome.Committed<>(
-          decode(spec.values(), it.before()), decode(spec.values(), it.after()));
-    } else if (outcome instanceof ChangeOutcome.Rejected it) {
-      return new RegisterOutcome.Rejected<>(reason(it.reason()), it.message());
-    } else {
-      return new RegisterOutcome.Unknown<>(((ChangeOutcome.Unknown) outcome).message());
-    }
+    return switch (outcome) {
+      case ChangeOutcome.Committed(var before, var after) ->
+          new RegisterOutcome.Committed<>(
+              decode(spec.values(), before), decode(spec.values(), after));
+      case ChangeOutcome.Rejected(var reason, var message) ->
+          new RegisterOutcome.Rejected<>(reason(reason), message);
+      case ChangeOutcome.Unknown(var message) -> new RegisterOutcome.Unknown<>(message);
+    };
   }
 
   private static Reason reason(ChangeOutcome.Reason reason) {

@@ -100,7 +100,7 @@ public final class RegisterProposerActor extends RegisterRole {
   }
 
   @Override
-  public void onFinished(RegisterOutput.Finished output) {
+  void onFinished(RegisterOutput.Finished output) {
     Waiting who = waiting.remove(output.id());
     if (who != null) {
       who.finished(output.outcome());

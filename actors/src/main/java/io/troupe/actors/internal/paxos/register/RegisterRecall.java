@@ -42,21 +42,22 @@ final class RegisterRecall {
    * @throws IllegalStateException if it does not fit: the journal is damaged
    */
   void apply(Object event) {
-    if (event instanceof RegisterEvent step) {
-      if (memory == null && restating == null) {
-        memory = new RegisterMemory();
+    switch (event) {
+      case RegisterEvent step -> {
+        if (memory == null && restating == null) {
+          memory = new RegisterMemory();
+        }
+        if (memory != null) {
+          memory.apply(step);
+        }
+        if (restating != null) {
+          restating.since.add(step);
+        }
       }
-      if (memory != null) {
-        memory.apply(step);
-      }
-      if (restating != null) {
-        restating.since.add(step);
-      }
-    } else if (event instanceof RegisterRestated restated) {
-      restate(restated);
-    } else {
-      throw new IllegalStateException(
-          "the journal of the registers holds an unknown event: " + event);
+      case RegisterRestated restated -> restate(restated);
+      default ->
+          throw new IllegalStateException(
+              "the journal of the registers holds an unknown event: " + event);
     }
   }
 

@@ -11,8 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries out the outputs of the roles of registers. */
-abstract class RegisterRole extends ProtocolRole<RegisterInput, RegisterOutput>
-    implements RegisterOutput.Handler {
+abstract class RegisterRole extends ProtocolRole<RegisterInput, RegisterOutput> {
   private static final Logger LOG = LoggerFactory.getLogger(RegisterRole.class);
 
   final RegisterSetup setup;
@@ -27,7 +26,7 @@ abstract class RegisterRole extends ProtocolRole<RegisterInput, RegisterOutput>
   @Override
   protected final void carryOut(RegisterInput input, List<RegisterOutput> outputs) {
     context.surroundings().stepped(context.id(), context.self(), role, input, outputs);
-    outputs.forEach(output -> output.accept(this));
+    outputs.forEach(this::dispatch);
   }
 
   @Override
@@ -40,21 +39,23 @@ abstract class RegisterRole extends ProtocolRole<RegisterInput, RegisterOutput>
     step(new RegisterInput.Tick());
   }
 
-  @Override
-  public void onPersist(RegisterOutput.Persist output) {
+  private void dispatch(RegisterOutput output) {
+    switch (output) {
+      case RegisterOutput.Send send ->
+          context.mail().send(send.to(), new RegisterItem(context.id(), send.message()));
+      case RegisterOutput.Persist persist -> onPersist(persist);
+      case RegisterOutput.Finished finished -> onFinished(finished);
+      case RegisterOutput.PhaseChanged changed -> onPhaseChanged(changed);
+    }
+  }
+
+  void onPersist(RegisterOutput.Persist output) {
     shell.persist(output.write(), List.copyOf(output.events()));
   }
 
-  @Override
-  public void onSend(RegisterOutput.Send output) {
-    context.mail().send(output.to(), new RegisterItem(context.id(), output.message()));
-  }
+  void onFinished(RegisterOutput.Finished output) {}
 
-  @Override
-  public void onFinished(RegisterOutput.Finished output) {}
-
-  @Override
-  public void onPhaseChanged(RegisterOutput.PhaseChanged output) {
+  private void onPhaseChanged(RegisterOutput.PhaseChanged output) {
     if (!LOG.isDebugEnabled()) {
       return;
     }

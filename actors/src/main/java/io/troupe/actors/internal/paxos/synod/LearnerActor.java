@@ -78,7 +78,7 @@ public final class LearnerActor extends SynodRole {
   }
 
   @Override
-  public void onDecided(PaxosOutput.Decided output) {
+  void onDecided(PaxosOutput.Decided output) {
     learned.accept(output.chosen().value());
   }
 

@@ -118,13 +118,13 @@ public final class ProposerActor extends SynodRole {
   }
 
   @Override
-  public void onDecided(PaxosOutput.Decided output) {
+  void onDecided(PaxosOutput.Decided output) {
     waiting.forEach(each -> each.waiting().chosen(output.chosen().value()));
     waiting.clear();
   }
 
   @Override
-  public void onExhausted(PaxosOutput.Exhausted output) {
+  void onExhausted(PaxosOutput.Exhausted output) {
     super.onExhausted(output);
     end("there is no ballot above " + output.seen());
   }

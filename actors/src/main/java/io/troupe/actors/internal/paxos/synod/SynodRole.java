@@ -11,8 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries out the outputs of the roles of a synod. */
-abstract class SynodRole extends ProtocolRole<PaxosInput, PaxosOutput>
-    implements PaxosOutput.Handler {
+abstract class SynodRole extends ProtocolRole<PaxosInput, PaxosOutput> {
   private static final Logger LOG = LoggerFactory.getLogger(SynodRole.class);
 
   final SynodSetup setup;
@@ -27,7 +26,7 @@ abstract class SynodRole extends ProtocolRole<PaxosInput, PaxosOutput>
   @Override
   protected final void carryOut(PaxosInput input, List<PaxosOutput> outputs) {
     context.surroundings().stepped(context.id(), context.self(), role, input, outputs);
-    outputs.forEach(output -> output.accept(this));
+    outputs.forEach(this::dispatch);
   }
 
   @Override
@@ -40,21 +39,20 @@ abstract class SynodRole extends ProtocolRole<PaxosInput, PaxosOutput>
     step(new PaxosInput.Tick());
   }
 
-  @Override
-  public void onPersist(PaxosOutput.Persist output) {
-    shell.persist(output.write(), output.events());
+  private void dispatch(PaxosOutput output) {
+    switch (output) {
+      case PaxosOutput.Send send ->
+          context.mail().send(send.to(), new PaxosItem(context.id(), send.message()));
+      case PaxosOutput.Persist persist -> shell.persist(persist.write(), persist.events());
+      case PaxosOutput.Decided decided -> onDecided(decided);
+      case PaxosOutput.PhaseChanged changed -> onPhaseChanged(changed);
+      case PaxosOutput.Exhausted exhausted -> onExhausted(exhausted);
+    }
   }
 
-  @Override
-  public void onSend(PaxosOutput.Send output) {
-    context.mail().send(output.to(), new PaxosItem(context.id(), output.message()));
-  }
+  void onDecided(PaxosOutput.Decided output) {}
 
-  @Override
-  public void onDecided(PaxosOutput.Decided output) {}
-
-  @Override
-  public void onPhaseChanged(PaxosOutput.PhaseChanged output) {
+  private void onPhaseChanged(PaxosOutput.PhaseChanged output) {
     LOG.debug(
         "node {} synod {} ballot {}: {}, {}",
         context.self(),
@@ -64,8 +62,7 @@ abstract class SynodRole extends ProtocolRole<PaxosInput, PaxosOutput>
         output.why());
   }
 
-  @Override
-  public void onExhausted(PaxosOutput.Exhausted output) {
+  void onExhausted(PaxosOutput.Exhausted output) {
     LOG.error(
         "node {} synod {}: no ballot is left above {}",
         context.self(),

@@ -148,7 +148,7 @@ final class GatewayCodec {
             .setTo(envelope.to().value())
             .setLevel(encodeLevel(envelope.level()));
     for (Item item : envelope.items()) {
-      builder.addItems(item.accept(ItemEncoder.ENCODER));
+      builder.addItems(ItemEncoder.encode(item));
     }
     envelope
         .beat()

@@ -15,13 +15,22 @@ import io.troupe.actors.internal.wire.proto.GatewayProto;
 import io.troupe.protocols.NodeId;
 
 /** Encodes one item of an envelope; payloads are shared, not copied. */
-final class ItemEncoder implements Item.Handler<GatewayProto.Item> {
-  static final ItemEncoder ENCODER = new ItemEncoder();
+final class ItemEncoder {
 
   private ItemEncoder() {}
 
-  @Override
-  public GatewayProto.Item onRaft(RaftItem item) {
+  static GatewayProto.Item encode(Item item) {
+    return switch (item) {
+      case RaftItem raft -> encode(raft);
+      case ClientRequest request -> encode(request);
+      case ClientReply reply -> encode(reply);
+      case ActorMessage message -> encode(message);
+      case RegisterItem register -> encode(register);
+      case PaxosItem paxos -> encode(paxos);
+    };
+  }
+
+  private static GatewayProto.Item encode(RaftItem item) {
     return GatewayProto.Item.newBuilder()
         .setRaft(
             GatewayProto.RaftItem.newBuilder()
@@ -33,8 +42,7 @@ final class ItemEncoder implements Item.Handler<GatewayProto.Item> {
         .build();
   }
 
-  @Override
-  public GatewayProto.Item onRequest(ClientRequest request) {
+  private static GatewayProto.Item encode(ClientRequest request) {
     return GatewayProto.Item.newBuilder()
         .setRequest(
             GatewayProto.ClientRequest.newBuilder()
@@ -51,17 +59,19 @@ final class ItemEncoder implements Item.Handler<GatewayProto.Item> {
         .build();
   }
 
-  @Override
-  public GatewayProto.Item onReply(ClientReply reply) {
+  private static GatewayProto.Item encode(ClientReply reply) {
     GatewayProto.ClientReply.Builder builder =
-        reply.outcome().match(ItemEncoder::encode, ItemEncoder::encode, ItemEncoder::encode);
+        switch (reply.outcome()) {
+          case Committed committed -> encode(committed);
+          case Rejected rejected -> encode(rejected);
+          case Unknown unknown -> encode(unknown);
+        };
     return GatewayProto.Item.newBuilder()
         .setReply(builder.setRequestId(reply.requestId()).setGroup(reply.group().value()))
         .build();
   }
 
-  @Override
-  public GatewayProto.Item onPaxos(PaxosItem item) {
+  private static GatewayProto.Item encode(PaxosItem item) {
     return GatewayProto.Item.newBuilder()
         .setPaxos(
             GatewayProto.PaxosItem.newBuilder()
@@ -70,8 +80,7 @@ final class ItemEncoder implements Item.Handler<GatewayProto.Item> {
         .build();
   }
 
-  @Override
-  public GatewayProto.Item onRegister(RegisterItem item) {
+  private static GatewayProto.Item encode(RegisterItem item) {
     return GatewayProto.Item.newBuilder()
         .setRegister(
             GatewayProto.RegisterItem.newBuilder()
@@ -80,8 +89,7 @@ final class ItemEncoder implements Item.Handler<GatewayProto.Item> {
         .build();
   }
 
-  @Override
-  public GatewayProto.Item onActorMessage(ActorMessage item) {
+  private static GatewayProto.Item encode(ActorMessage item) {
     return GatewayProto.Item.newBuilder()
         .setActorMessage(
             GatewayProto.ActorMessage.newBuilder()

@@ -23,7 +23,26 @@ final class PaxosMessageCodec {
 
   static PaxosProto.PaxosMessage encode(PaxosMessage message) {
     PaxosProto.PaxosMessage.Builder builder = PaxosProto.PaxosMessage.newBuilder();
-    message.accept(new Encoder(builder));
+    switch (message) {
+      case Prepare prepare ->
+          builder.getPrepareBuilder().setBallot(PaxosFields.encode(prepare.ballot()));
+      case Promise promise -> setPromise(builder, promise);
+      case Accept accept ->
+          builder.getAcceptBuilder().setProposal(PaxosFields.encode(accept.proposal()));
+      case Accepted accepted ->
+          builder.getAcceptedBuilder().setProposal(PaxosFields.encode(accepted.proposal()));
+      case Rejected rejected ->
+          builder
+              .getRejectedBuilder()
+              .setBallot(PaxosFields.encode(rejected.ballot()))
+              .setPromised(PaxosFields.encode(rejected.promised()));
+      case Chosen told ->
+          builder.getChosenBuilder().setProposal(PaxosFields.encode(told.proposal()));
+      case Inquire _ -> builder.setInquire(PaxosProto.Inquire.getDefaultInstance());
+      case Introduce introduce ->
+          builder.getIntroduceBuilder().setWho(PaxosFields.encode(introduce.who()));
+      case Introduced introduced -> setIntroduced(builder, introduced);
+    }
     return builder.build();
   }
 
@@ -59,56 +78,15 @@ final class PaxosMessageCodec {
     return new Promise(PaxosFields.decode(body.getBallot()), last);
   }
 
-  private record Encoder(PaxosProto.PaxosMessage.Builder to) implements PaxosMessage.Handler {
-    @Override
-    public void onPrepare(Prepare message) {
-      to.getPrepareBuilder().setBallot(PaxosFields.encode(message.ballot()));
-    }
+  private static void setPromise(PaxosProto.PaxosMessage.Builder to, Promise message) {
+    PaxosProto.Promise.Builder body = to.getPromiseBuilder();
+    body.setBallot(PaxosFields.encode(message.ballot()));
+    message.lastAccepted().proposal().map(PaxosFields::encode).ifPresent(body::setLastAccepted);
+  }
 
-    @Override
-    public void onPromise(Promise message) {
-      PaxosProto.Promise.Builder body = to.getPromiseBuilder();
-      body.setBallot(PaxosFields.encode(message.ballot()));
-      message.lastAccepted().proposal().map(PaxosFields::encode).ifPresent(body::setLastAccepted);
-    }
-
-    @Override
-    public void onAccept(Accept message) {
-      to.getAcceptBuilder().setProposal(PaxosFields.encode(message.proposal()));
-    }
-
-    @Override
-    public void onAccepted(Accepted message) {
-      to.getAcceptedBuilder().setProposal(PaxosFields.encode(message.proposal()));
-    }
-
-    @Override
-    public void onRejected(Rejected message) {
-      to.getRejectedBuilder()
-          .setBallot(PaxosFields.encode(message.ballot()))
-          .setPromised(PaxosFields.encode(message.promised()));
-    }
-
-    @Override
-    public void onChosen(Chosen message) {
-      to.getChosenBuilder().setProposal(PaxosFields.encode(message.proposal()));
-    }
-
-    @Override
-    public void onInquire(Inquire message) {
-      to.setInquire(PaxosProto.Inquire.getDefaultInstance());
-    }
-
-    @Override
-    public void onIntroduce(Introduce message) {
-      to.getIntroduceBuilder().setWho(PaxosFields.encode(message.who()));
-    }
-
-    @Override
-    public void onIntroduced(Introduced message) {
-      PaxosProto.Introduced.Builder body = to.getIntroducedBuilder();
-      body.setWho(PaxosFields.encode(message.who()));
-      message.state().map(PaxosFields::encode).ifPresent(body::setState);
-    }
+  private static void setIntroduced(PaxosProto.PaxosMessage.Builder to, Introduced message) {
+    PaxosProto.Introduced.Builder body = to.getIntroducedBuilder();
+    body.setWho(PaxosFields.encode(message.who()));
+    message.state().map(PaxosFields::encode).ifPresent(body::setState);
   }
 }

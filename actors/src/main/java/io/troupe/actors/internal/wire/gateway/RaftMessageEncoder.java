@@ -17,13 +17,63 @@ import io.troupe.protocols.raft.RaftMessage.VoteReply;
 import io.troupe.protocols.raft.SnapshotFile;
 
 /** Encodes a message between replicas; payloads are shared, not copied. */
-final class RaftMessageEncoder implements RaftMessage.Handler<RaftProto.RaftMessage.Builder> {
-  private static final RaftMessageEncoder ENCODER = new RaftMessageEncoder();
+final class RaftMessageEncoder {
 
   private RaftMessageEncoder() {}
 
   static RaftProto.RaftMessage encode(RaftMessage message) {
-    return message.accept(ENCODER).setTerm(message.term()).build();
+    RaftProto.RaftMessage.Builder builder =
+        RaftProto.RaftMessage.newBuilder().setTerm(message.term());
+    switch (message) {
+      case AppendEntries append -> builder.setAppendEntries(encodeAppend(append));
+      case AppendAccepted reply ->
+          builder.setAppendAccepted(
+              RaftProto.AppendAccepted.newBuilder()
+                  .setRound(reply.round())
+                  .setMatch(reply.match())
+                  .setSupport(reply.support()));
+      case AppendRejected reply ->
+          builder.setAppendRejected(
+              RaftProto.AppendRejected.newBuilder()
+                  .setRound(reply.round())
+                  .setRejected(reply.rejected())
+                  .setHint(Fields.encode(reply.hint())));
+      case InstallSnapshot request ->
+          builder.setInstallSnapshot(
+              RaftProto.InstallSnapshot.newBuilder()
+                  .setFile(encode(request.file()))
+                  .setOffset(request.offset())
+                  .setChunk(Fields.encode(request.chunk()))
+                  .setRound(request.round()));
+      case SnapshotChunkAccepted reply ->
+          builder.setSnapshotChunkAccepted(
+              RaftProto.SnapshotChunkAccepted.newBuilder()
+                  .setRound(reply.round())
+                  .setPosition(Fields.encode(reply.position()))
+                  .setNextOffset(reply.nextOffset()));
+      case RequestPreVote request ->
+          builder.setRequestPreVote(
+              RaftProto.RequestPreVote.newBuilder().setLast(Fields.encode(request.last())));
+      case PreVoteReply reply ->
+          builder.setPreVoteReply(
+              RaftProto.PreVoteReply.newBuilder()
+                  .setProposedTerm(reply.proposedTerm())
+                  .setGranted(reply.granted()));
+      case RequestVote request ->
+          builder.setRequestVote(
+              RaftProto.RequestVote.newBuilder()
+                  .setLast(Fields.encode(request.last()))
+                  .setTransfer(request.transfer()));
+      case VoteReply reply ->
+          builder.setVoteReply(
+              RaftProto.VoteReply.newBuilder()
+                  .setGranted(reply.granted())
+                  .setPromisedNanos(reply.promisedNanos()));
+      case TimeoutNow _ -> builder.setTimeoutNow(RaftProto.TimeoutNow.getDefaultInstance());
+      case RaftMessage.KeepLog advice ->
+          builder.setKeepLog(RaftProto.KeepLog.newBuilder().setIndex(advice.index()));
+    }
+    return builder.build();
   }
 
   private static RaftProto.SnapshotFile encode(SnapshotFile file) {
@@ -35,46 +85,7 @@ final class RaftMessageEncoder implements RaftMessage.Handler<RaftProto.RaftMess
         .build();
   }
 
-  private static RaftProto.RaftMessage.Builder message() {
-    return RaftProto.RaftMessage.newBuilder();
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onRequestPreVote(RequestPreVote message) {
-    return message()
-        .setRequestPreVote(
-            RaftProto.RequestPreVote.newBuilder().setLast(Fields.encode(message.last())));
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onPreVoteReply(PreVoteReply message) {
-    return message()
-        .setPreVoteReply(
-            RaftProto.PreVoteReply.newBuilder()
-                .setProposedTerm(message.proposedTerm())
-                .setGranted(message.granted()));
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onRequestVote(RequestVote message) {
-    return message()
-        .setRequestVote(
-            RaftProto.RequestVote.newBuilder()
-                .setLast(Fields.encode(message.last()))
-                .setTransfer(message.transfer()));
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onVoteReply(VoteReply message) {
-    return message()
-        .setVoteReply(
-            RaftProto.VoteReply.newBuilder()
-                .setGranted(message.granted())
-                .setPromisedNanos(message.promisedNanos()));
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onAppendEntries(AppendEntries message) {
+  private static RaftProto.AppendEntries.Builder encodeAppend(AppendEntries message) {
     RaftProto.AppendEntries.Builder append =
         RaftProto.AppendEntries.newBuilder()
             .setPrev(Fields.encode(message.prev()))
@@ -84,57 +95,6 @@ final class RaftMessageEncoder implements RaftMessage.Handler<RaftProto.RaftMess
     for (Frame frame : message.frames()) {
       append.addFrames(Fields.encode(frame));
     }
-    return message().setAppendEntries(append);
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onAppendAccepted(AppendAccepted message) {
-    return message()
-        .setAppendAccepted(
-            RaftProto.AppendAccepted.newBuilder()
-                .setRound(message.round())
-                .setMatch(message.match())
-                .setSupport(message.support()));
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onAppendRejected(AppendRejected message) {
-    return message()
-        .setAppendRejected(
-            RaftProto.AppendRejected.newBuilder()
-                .setRound(message.round())
-                .setRejected(message.rejected())
-                .setHint(Fields.encode(message.hint())));
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onInstallSnapshot(InstallSnapshot message) {
-    return message()
-        .setInstallSnapshot(
-            RaftProto.InstallSnapshot.newBuilder()
-                .setFile(encode(message.file()))
-                .setOffset(message.offset())
-                .setChunk(Fields.encode(message.chunk()))
-                .setRound(message.round()));
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onSnapshotChunkAccepted(SnapshotChunkAccepted message) {
-    return message()
-        .setSnapshotChunkAccepted(
-            RaftProto.SnapshotChunkAccepted.newBuilder()
-                .setRound(message.round())
-                .setPosition(Fields.encode(message.position()))
-                .setNextOffset(message.nextOffset()));
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onTimeoutNow(TimeoutNow message) {
-    return message().setTimeoutNow(RaftProto.TimeoutNow.getDefaultInstance());
-  }
-
-  @Override
-  public RaftProto.RaftMessage.Builder onKeepLog(RaftMessage.KeepLog message) {
-    return message().setKeepLog(RaftProto.KeepLog.newBuilder().setIndex(message.index()));
+    return append;
   }
 }

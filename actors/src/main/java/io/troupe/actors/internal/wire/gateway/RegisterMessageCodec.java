@@ -30,7 +30,31 @@ final class RegisterMessageCodec {
     if (message instanceof OfKey about) {
       builder.setKey(about.key().value());
     }
-    message.accept(new Encoder(builder));
+    switch (message) {
+      case Accept accept ->
+          builder
+              .getAcceptBuilder()
+              .setProposal(PaxosFields.encodeState(accept.proposal()))
+              .setNext(PaxosFields.encode(accept.next()));
+      case Accepted accepted ->
+          builder.getAcceptedBuilder().setBallot(PaxosFields.encode(accepted.ballot()));
+      case Prepare prepare ->
+          builder.getPrepareBuilder().setBallot(PaxosFields.encode(prepare.ballot()));
+      case Promise promise -> setPromise(builder, promise);
+      case Rejected rejected ->
+          builder
+              .getRejectedBuilder()
+              .setBallot(PaxosFields.encode(rejected.ballot()))
+              .setPromised(PaxosFields.encode(rejected.promised()))
+              .setNeverAccepted(rejected.neverAccepted());
+      case Refused refused ->
+          builder.getRefusedBuilder().setBallot(PaxosFields.encode(refused.ballot()));
+      case Erase erase -> builder.getEraseBuilder().setBallot(PaxosFields.encode(erase.ballot()));
+      case Erased erased ->
+          builder.getErasedBuilder().setBallot(PaxosFields.encode(erased.ballot()));
+      case Introduce introduce -> setIntroduce(builder, introduce);
+      case Introduced introduced -> setIntroduced(builder, introduced);
+    }
     return builder.build();
   }
 
@@ -98,85 +122,40 @@ final class RegisterMessageCodec {
     return new Promise(key, PaxosFields.decode(body.getBallot()), last);
   }
 
-  private record Encoder(PaxosProto.RegisterMessage.Builder to) implements RegisterMessage.Handler {
-    @Override
-    public void onPrepare(Prepare message) {
-      to.getPrepareBuilder().setBallot(PaxosFields.encode(message.ballot()));
-    }
+  private static void setPromise(PaxosProto.RegisterMessage.Builder to, Promise message) {
+    PaxosProto.RegisterPromise.Builder body = to.getPromiseBuilder();
+    body.setBallot(PaxosFields.encode(message.ballot()));
+    message
+        .lastAccepted()
+        .proposal()
+        .map(PaxosFields::encodeState)
+        .ifPresent(body::setLastAccepted);
+  }
 
-    @Override
-    public void onPromise(Promise message) {
-      PaxosProto.RegisterPromise.Builder body = to.getPromiseBuilder();
-      body.setBallot(PaxosFields.encode(message.ballot()));
-      message
-          .lastAccepted()
-          .proposal()
-          .map(PaxosFields::encodeState)
-          .ifPresent(body::setLastAccepted);
-    }
+  private static void setIntroduce(PaxosProto.RegisterMessage.Builder to, Introduce message) {
+    PaxosProto.RegisterIntroduce.Builder body = to.getIntroduceBuilder();
+    body.setWho(PaxosFields.encode(message.who()));
+    message.after().map(RegisterKey::value).ifPresent(body::setAfter);
+  }
 
-    @Override
-    public void onAccept(Accept message) {
-      to.getAcceptBuilder()
-          .setProposal(PaxosFields.encodeState(message.proposal()))
-          .setNext(PaxosFields.encode(message.next()));
-    }
+  private static void setIntroduced(PaxosProto.RegisterMessage.Builder to, Introduced message) {
+    PaxosProto.RegisterIntroduced.Builder body = to.getIntroducedBuilder();
+    body.setWho(PaxosFields.encode(message.who()));
+    message.held().map(RegisterMessageCodec::encode).ifPresent(body::setHeld);
+  }
 
-    @Override
-    public void onAccepted(Accepted message) {
-      to.getAcceptedBuilder().setBallot(PaxosFields.encode(message.ballot()));
+  private static PaxosProto.Holdings encode(Holdings held) {
+    PaxosProto.Holdings.Builder builder =
+        PaxosProto.Holdings.newBuilder()
+            .setHighest(PaxosFields.encode(held.highest()))
+            .setLast(held.isLast());
+    held.after().map(RegisterKey::value).ifPresent(builder::setAfter);
+    for (Holdings.Accepted each : held.accepted()) {
+      builder
+          .addAcceptedBuilder()
+          .setKey(each.key().value())
+          .setProposal(PaxosFields.encodeState(each.proposal()));
     }
-
-    @Override
-    public void onRejected(Rejected message) {
-      to.getRejectedBuilder()
-          .setBallot(PaxosFields.encode(message.ballot()))
-          .setPromised(PaxosFields.encode(message.promised()))
-          .setNeverAccepted(message.neverAccepted());
-    }
-
-    @Override
-    public void onRefused(Refused message) {
-      to.getRefusedBuilder().setBallot(PaxosFields.encode(message.ballot()));
-    }
-
-    @Override
-    public void onErase(Erase message) {
-      to.getEraseBuilder().setBallot(PaxosFields.encode(message.ballot()));
-    }
-
-    @Override
-    public void onErased(Erased message) {
-      to.getErasedBuilder().setBallot(PaxosFields.encode(message.ballot()));
-    }
-
-    @Override
-    public void onIntroduce(Introduce message) {
-      PaxosProto.RegisterIntroduce.Builder body = to.getIntroduceBuilder();
-      body.setWho(PaxosFields.encode(message.who()));
-      message.after().map(RegisterKey::value).ifPresent(body::setAfter);
-    }
-
-    @Override
-    public void onIntroduced(Introduced message) {
-      PaxosProto.RegisterIntroduced.Builder body = to.getIntroducedBuilder();
-      body.setWho(PaxosFields.encode(message.who()));
-      message.held().map(Encoder::encode).ifPresent(body::setHeld);
-    }
-
-    private static PaxosProto.Holdings encode(Holdings held) {
-      PaxosProto.Holdings.Builder builder =
-          PaxosProto.Holdings.newBuilder()
-              .setHighest(PaxosFields.encode(held.highest()))
-              .setLast(held.isLast());
-      held.after().map(RegisterKey::value).ifPresent(builder::setAfter);
-      for (Holdings.Accepted each : held.accepted()) {
-        builder
-            .addAcceptedBuilder()
-            .setKey(each.key().value())
-            .setProposal(PaxosFields.encodeState(each.proposal()));
-      }
-      return builder.build();
-    }
+    return builder.build();
   }
 }

@@ -35,24 +35,20 @@ public class WireSerializer extends ProtobufSerializer {
 
   @Override
   public String manifest(Object object) {
-    if (object instanceof Envelope) {
-      return ENVELOPE;
-    }
-    if (object instanceof Hello) {
-      return HELLO;
-    }
-    throw notOurs(object);
+    return switch (object) {
+      case Envelope _ -> ENVELOPE;
+      case Hello _ -> HELLO;
+      default -> throw notOurs(object);
+    };
   }
 
   @Override
   protected MessageLite encode(Object object) {
-    if (object instanceof Envelope envelope) {
-      return GatewayCodec.encode(envelope);
-    }
-    if (object instanceof Hello hello) {
-      return GatewayCodec.encode(hello);
-    }
-    throw notOurs(object);
+    return switch (object) {
+      case Envelope envelope -> GatewayCodec.encode(envelope);
+      case Hello hello -> GatewayCodec.encode(hello);
+      default -> throw notOurs(object);
+    };
   }
 
   @Override

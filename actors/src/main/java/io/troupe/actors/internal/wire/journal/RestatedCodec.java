@@ -21,8 +21,21 @@ final class RestatedCodec {
             .setPart(restated.part())
             .setLast(restated.isLast())
             .setFormat(FormatVersion.PAXOS_EVENT.newest());
-    restated.events().forEach(event -> event.accept(new Encoder(builder.addEventsBuilder())));
+    restated.events().forEach(event -> encode(event, builder.addEventsBuilder()));
     return builder.build();
+  }
+
+  private static void encode(RegisterEvent event, PaxosLogProto.RestatedEvent.Builder to) {
+    switch (event) {
+      case Accepted accepted -> to.setAccepted(PaxosEventCodec.encode(accepted));
+      case Promised promised -> to.setPromised(PaxosEventCodec.encode(promised));
+      case FloorRaised raised -> to.setFloorRaised(PaxosEventCodec.encode(raised));
+      case StandingChanged changed -> to.setStandingChanged(PaxosEventCodec.encode(changed));
+      case Erased _ ->
+          throw new IllegalArgumentException("an erasure cannot be restated: " + event);
+      case RoundsReserved _ ->
+          throw new IllegalArgumentException("not an event of an acceptor: " + event);
+    }
   }
 
   static RegisterRestated decode(PaxosLogProto.RegisterRestated restated) {
@@ -40,37 +53,5 @@ final class RestatedCodec {
       case STANDING_CHANGED -> PaxosEventCodec.decode(event.getStandingChanged());
       case BODY_NOT_SET -> throw new WireFormatException("unknown kind of restated event");
     };
-  }
-
-  private record Encoder(PaxosLogProto.RestatedEvent.Builder to) implements RegisterEvent.Handler {
-    @Override
-    public void onPromised(Promised event) {
-      to.setPromised(PaxosEventCodec.encode(event));
-    }
-
-    @Override
-    public void onAccepted(Accepted event) {
-      to.setAccepted(PaxosEventCodec.encode(event));
-    }
-
-    @Override
-    public void onFloorRaised(FloorRaised event) {
-      to.setFloorRaised(PaxosEventCodec.encode(event));
-    }
-
-    @Override
-    public void onStandingChanged(StandingChanged event) {
-      to.setStandingChanged(PaxosEventCodec.encode(event));
-    }
-
-    @Override
-    public void onErased(Erased event) {
-      throw new IllegalArgumentException("an erasure cannot be restated: " + event);
-    }
-
-    @Override
-    public void onRoundsReserved(RoundsReserved event) {
-      throw new IllegalArgumentException("not an event of an acceptor: " + event);
-    }
   }
 }

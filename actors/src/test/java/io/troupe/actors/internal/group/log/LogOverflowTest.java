@@ -103,7 +103,7 @@ class LogOverflowTest {
   void a_message_can_be_sent_after_its_commands_were_forgotten() {
     LogOverflow overflow = longLog();
     AppendEntries message =
-        new AppendEntries(1, LogPosition.ORIGIN, List.of(log.frames().get(0)), 0, 0);
+        new AppendEntries(1, LogPosition.ORIGIN, List.of(log.frames().get(0)), 0, 0, false);
 
     AppendEntries sent = (AppendEntries) overflow.readBack(message);
     overflow.forgetUpTo(FRAMES);

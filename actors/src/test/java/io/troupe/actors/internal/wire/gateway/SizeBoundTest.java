@@ -94,7 +94,7 @@ class SizeBoundTest {
     Frame frame = Frame.commands(MAX, FAR.index() + 1, Integer.MAX_VALUE, payload);
     SnapshotFile longestFile = new SnapshotFile(FAR, LONGEST_MEMBERS, MAX, -1);
     return Stream.of(
-        raft(new AppendEntries(MAX, FAR, List.of(frame), MAX, MAX)),
+        raft(new AppendEntries(MAX, FAR, List.of(frame), MAX, MAX, false)),
         raft(new AppendRejected(MAX, MAX, MAX, FAR)),
         raft(new InstallSnapshot(MAX, longestFile, MAX - payload.size(), payload, MAX)),
         new ClientRequest(MAX, LONGEST_GROUP, ClientRequest.Kind.WRITE, payload),
@@ -186,8 +186,8 @@ class SizeBoundTest {
   void a_frame_costs_less_than_48_bytes_beyond_its_commands() {
     Frame frame =
         Frame.commands(MAX, FAR.index() + 1, Integer.MAX_VALUE, Bytes.wrap(new byte[40_000]));
-    AppendEntries heartbeat = new AppendEntries(MAX, FAR, List.of(), MAX, MAX);
-    AppendEntries append = new AppendEntries(MAX, FAR, List.of(frame), MAX, MAX);
+    AppendEntries heartbeat = new AppendEntries(MAX, FAR, List.of(), MAX, MAX, false);
+    AppendEntries append = new AppendEntries(MAX, FAR, List.of(frame), MAX, MAX, false);
 
     int frameBytes = bytesOf(append) - bytesOf(heartbeat);
 

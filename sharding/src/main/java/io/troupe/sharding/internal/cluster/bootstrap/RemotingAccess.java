@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
-import io.troupe.protocols.Membership;
 import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.pekko.MemberProbe;
 import io.troupe.sharding.internal.proto.downing.Introduction;
