@@ -159,8 +159,7 @@ public final class ProjectionWorkers {
    *
    * <p>Every node may make this call at every start. The rows are not read again once they have
    * moved. After a failure, the workers are held until a repeated call has succeeded. The result
-   * fails with an {@link IllegalStateException} if a worker has begun without this call. Needs
-   * compatibility level 4.
+   * fails with an {@link IllegalStateException} if a worker has begun without this call.
    *
    * @param offsets of all workers that have written the rows; {@code NoOffset} for a worker that
    *     has handled no event

@@ -1,6 +1,5 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.mend.EntityHistory;
 import io.troupe.sharding.internal.node.RingView;
@@ -156,9 +155,6 @@ public final class EntityReader {
 
   /** Returns the entity's mark; empty if it was never mended. */
   public CompletionStage<Optional<Mended>> mended() {
-    if (!shard.supports(Feature.MENDS)) {
-      return CompletableFuture.completedStage(Optional.empty());
-    }
     return shard
         .read(
             Query.newBuilder()
@@ -217,7 +213,7 @@ public final class EntityReader {
 
   /**
    * Returns up to {@code limit} of the entity's sends and timers that wait: first the sends, by
-   * receiver and in their order, and then the timers. Below compatibility level 3 there are none.
+   * receiver and in their order, and then the timers.
    *
    * @param from a {@link DeliveryPage#next}; empty for the first page
    * @throws IllegalArgumentException if {@code from} is no such text
@@ -225,9 +221,6 @@ public final class EntityReader {
   public CompletionStage<DeliveryPage> deliveries(Optional<String> from, int limit) {
     ReadDeliveries.Builder which = ReadDeliveries.newBuilder().setPersistenceId(id);
     from.map(EntityReader::placeIn).ifPresent(which::setAfter);
-    if (!shard.supports(Feature.ROWS)) {
-      return CompletableFuture.completedStage(new DeliveryPage(List.of(), Optional.empty()));
-    }
     return shard
         .readRows(Query.newBuilder().setDeliveries(which))
         .thenApply(reply -> {

@@ -9,7 +9,7 @@ import java.util.List;
  * @param replicas how many it shall have, of shards and the ring group; without those that are
  *     moving to it
  * @param notCounting how many of these the groups cannot rely on: away, stopped, lost, being
- *     filled, or seconds behind. At compatibility level 1 only a node's own replicas are seen
+ *     filled, or seconds behind
  * @param lagEntries the most committed entries that one of its replicas lacks
  * @param freeBytes of the file system of its data directory
  * @param totalBytes the size of that; 0 if it is not known
@@ -32,7 +32,7 @@ public record NodeHealth(
     STOPPING,
     /** This node does not reach it. It may still run. */
     AWAY,
-    /** It is reachable, and has not reported: it may run an older release. */
+    /** It is reachable, and has not reported. */
     UNKNOWN
   }
 

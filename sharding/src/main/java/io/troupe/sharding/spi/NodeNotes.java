@@ -29,7 +29,7 @@ public final class NodeNotes {
 
   /**
    * Sends a note, also to this node. Returns false, and sends nothing to another node, if that node
-   * is unreachable or the store is below compatibility level 3.
+   * is unreachable.
    */
   public boolean send(NodeId node, String topic, String text) {
     return notes.send(node, topic, text);

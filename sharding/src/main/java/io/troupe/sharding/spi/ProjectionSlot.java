@@ -1,6 +1,5 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.Slot;
 import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
@@ -159,14 +158,7 @@ public final class ProjectionSlot {
   public CompletionStage<Done> beginMove() {
     UnaryOperator<Position> hold =
         it -> hasMovedIn(it) ? it : changed(it).setImportStep(Import.HELD).build();
-    return done(
-        positions
-            .states()
-            .access()
-            .open()
-            .thenCompose(
-                shards -> shards.all().get(0).await(Feature.MOVES, "moving a read model needs"))
-            .thenCompose(level -> positions.update(slot, hold)));
+    return done(positions.update(slot, hold));
   }
 
   /** Stores the offset that belongs to the moved rows, unless an earlier call has done so. */

@@ -1,6 +1,5 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
@@ -197,8 +196,7 @@ public final class StoreMetrics implements Extension {
     }
     return Stages.all(
             shards().stream()
-                .filter(shard ->
-                    shard.supports(Feature.ROWS) && shard.leader().equals(Optional.of(run.self())))
+                .filter(shard -> shard.leader().equals(Optional.of(run.self())))
                 .map(ViewReads::keptBy))
         .thenApply(kept -> StoredViews.summaries(kept, declared));
   }

@@ -1,6 +1,5 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -165,9 +164,7 @@ public final class StoredProjections {
     return layouts
         .readSettled(name)
         .thenCompose(layout ->
-            positions
-                .list(Optional.of(name), shard -> shard.supports(Feature.PROJECTIONS))
-                .thenApply(stored -> slots(name, layout, stored)));
+            positions.list(Optional.of(name)).thenApply(stored -> slots(name, layout, stored)));
   }
 
   private List<ProjectionSlot> slots(String name, Layout layout, List<Positions.Read> stored) {
@@ -191,9 +188,7 @@ public final class StoredProjections {
 
   /** Returns all projections, by name and key. It reads a page of each shard for each of them. */
   public CompletionStage<List<ProjectionStatus>> statusOfAll() {
-    return positions
-        .list(Optional.empty(), shard -> shard.supports(Feature.PROJECTIONS))
-        .thenCompose(this::withLags);
+    return positions.list(Optional.empty()).thenCompose(this::withLags);
   }
 
   /** Returns the projections whose offsets are in the shards that this node leads. */

@@ -1,6 +1,5 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.ViewKey;
@@ -10,11 +9,11 @@ import io.troupe.sharding.internal.entity.views.KeySearch;
 import io.troupe.sharding.internal.entity.views.PageRequest;
 import io.troupe.sharding.internal.entity.views.ViewReads;
 import io.troupe.sharding.internal.entity.views.ViewState;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.views.KeptViews;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
-import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.EntityReader.Stored;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,35 +92,22 @@ public final class StoredViews {
 
   private final ViewReads reads;
   private final PayloadCodec codec;
-  private final int level;
 
-  private StoredViews(ActorSystem<?> system, int level) {
-    this(
-        new ViewReads(system, StoreNode.get(system).shards()),
-        new PayloadCodec(system.classicSystem()),
-        level);
-  }
-
-  private StoredViews(ViewReads reads, PayloadCodec codec, int level) {
+  private StoredViews(ViewReads reads, PayloadCodec codec) {
     this.reads = reads;
     this.codec = codec;
-    this.level = level;
   }
 
   /**
    * Returns the views of a node; empty while it does not know the shards, and until a restore is
    * complete.
-   *
-   * @throws IllegalStateException if the store is below compatibility level 3
    */
   public static Optional<StoredViews> ofOpenStore(ActorSystem<?> system) {
-    Shards shards = StoreNode.get(system).shards().open().toCompletableFuture().getNow(null);
-    if (shards != null && !shards.all().get(0).supports(Feature.VIEWS)) {
-      throw new IllegalStateException(Feature.VIEWS.refusal("views and lists of entities need"));
-    }
-    return shards == null
-        ? Optional.empty()
-        : Optional.of(new StoredViews(system, shards.all().get(0).level()));
+    ShardAccess access = StoreNode.get(system).shards();
+    return Optional.ofNullable(access.open().toCompletableFuture().getNow(null))
+        .map(_ ->
+            new StoredViews(
+                new ViewReads(system, access), new PayloadCodec(system.classicSystem())));
   }
 
   /**
@@ -129,7 +115,7 @@ public final class StoredViews {
    * each of their results. The stage fails if no shard answers.
    */
   public CompletionStage<StoredViews> ofAnsweringShards(Duration patience) {
-    return reads.ofAnsweringShards(patience).thenApply(some -> new StoredViews(some, codec, level));
+    return reads.ofAnsweringShards(patience).thenApply(some -> new StoredViews(some, codec));
   }
 
   /** Returns the numbers of the shards whose rows and entities are missing here, in order. */
@@ -275,43 +261,24 @@ public final class StoredViews {
     return reads.entities(type, prefix, /* onlyMended= */ false, limit, after);
   }
 
-  /** Returns whether {@link #persistenceIds} works at the store's compatibility level. */
-  public boolean listsPersistenceIds() {
-    return Feature.LISTED_PERSISTENCE_IDS.isIn(level);
-  }
-
-  /**
-   * Lists whole persistence ids by their beginning, also those that are not {@code TYPE|id}.
-   *
-   * @throws IllegalStateException if the store is below compatibility level 7
-   */
+  /** Lists whole persistence ids by their beginning, also those that are not {@code TYPE|id}. */
   public CompletionStage<EntityPage> persistenceIds(
       String prefix, int limit, Optional<String> after) {
-    if (!listsPersistenceIds()) {
-      throw new IllegalStateException(
-          Feature.LISTED_PERSISTENCE_IDS.refusal("a list of persistence ids without a type needs"));
-    }
     return reads.persistenceIds(prefix, limit, after);
   }
 
   /**
    * Returns types that have stored entities, at a cost that does not grow with their entities. The
-   * list may lack a type among hundreds, and is empty below compatibility level 7.
+   * list may lack a type among hundreds.
    */
   public CompletionStage<List<String>> types() {
-    return listsPersistenceIds() ? reads.types() : CompletableFuture.completedStage(List.of());
+    return reads.types();
   }
 
   /**
    * Does the same as {@link #entities(String, int, Optional)} for the entities that were mended.
-   *
-   * @throws IllegalStateException if the store is below compatibility level 5
    */
   public CompletionStage<EntityPage> mended(String type, int limit, Optional<String> after) {
-    if (!Feature.MENDED_LIST.isIn(level)) {
-      throw new IllegalStateException(
-          Feature.MENDED_LIST.refusal("the list of mended entities needs"));
-    }
     return reads.entities(type, "", /* onlyMended= */ true, limit, after);
   }
 }

@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
  *
  * @param items the oldest first
  * @param hasMore whether the shards that have answered may have further ones
- * @param next where the next page begins; empty on the last page, and below compatibility level 5
+ * @param next where the next page begins; empty on the last page
  * @param silentShards the shards that have not answered within five seconds
  */
 public record StuckDeliveries(

@@ -83,7 +83,6 @@ final class SteppedRestore implements Destination, Replicas {
       @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
     ShardAccess access = StoreNode.get(at.system()).shards();
     world.await(at.node() + " knows no shards", () -> access.placedNow().isPresent());
-    answered(world, access.placedNow().orElseThrow().all().get(0).awaitRows());
     Destination shards = BackupModule.destinationOf(at.system(), access.placedNow().orElseThrow());
     Optional<Path> keys = Optional.of(world.path(BackupFiles.KEYS)).filter(Files::exists);
     try (BackupTarget target = Targets.open(source, keys)) {

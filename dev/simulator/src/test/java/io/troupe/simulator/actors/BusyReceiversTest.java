@@ -116,25 +116,16 @@ class BusyReceiversTest extends StoreSteps {
 
   @Test
   @Tag("full")
-  @OwnWorld
   void a_clock_that_was_ahead_puts_no_attempt_off() {
-    for (String level : List.of("", "troupe.compatibility.max-level = 3")) {
-      String total = "total" + level.length();
-      run(
-          1,
-          level,
-          () -> {
-            tell("a", "send " + total + " gated");
-            tell("a", "send " + total + " next");
-            world.pass(ofSeconds(1));
-            world.setTimeOfDayError(0, Duration.ofHours(1));
-            world.pass(ofSeconds(3));
-            world.setTimeOfDayError(0, Duration.ZERO);
-            tell(total, "open");
+    tell("a", "send total gated");
+    tell("a", "send total next");
+    world.pass(ofSeconds(1));
+    world.setTimeOfDayError(0, Duration.ofHours(1));
+    world.pass(ofSeconds(3));
+    world.setTimeOfDayError(0, Duration.ZERO);
+    tell("total", "open");
 
-            assertThat(timeUntil(total, 3)).isLessThan(Duration.ofMinutes(1));
-          });
-    }
+    assertThat(timeUntil("total", 3)).isLessThan(Duration.ofMinutes(1));
   }
 
   @Test

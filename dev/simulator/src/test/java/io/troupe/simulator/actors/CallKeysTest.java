@@ -8,9 +8,15 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.rows.Call;
+import io.troupe.sharding.internal.proto.rows.Rows;
+import io.troupe.sharding.internal.proto.rows.TimerChange;
+import io.troupe.sharding.internal.proto.rows.WriteRows;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Payers.Attempt;
 import io.troupe.simulator.actors.Payers.Order;
@@ -27,6 +33,7 @@ import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import troupe.shaded.protobuf.ByteString;
 
 /** The keys of the calls that timers, sends and other calls cause, in virtual time. */
 @Tag("ci")
@@ -46,17 +53,41 @@ class CallKeysTest extends CallSteps {
       DurableCall.of("buy", Basket.class, String.class);
 
   /** A timer charges twice and sends. The send sets a timer, which asks an entity that charges. */
-  private void beginChain() {
+  private static Order chain() {
     Order ask = out -> out.call(ASK, "bank");
     Order wait = out -> out.schedule("later", ofSeconds(1), ask);
-    Order renew =
-        out -> {
-          out.call(CHARGE, "card");
-          out.call(CHARGE, "card");
-          out.send(Payers.TYPE, "ben", wait);
-        };
-    payers.order("anna", out -> out.schedule("renew", ofSeconds(8), renew));
+    return out -> {
+      out.call(CHARGE, "card");
+      out.call(CHARGE, "card");
+      out.send(Payers.TYPE, "ben", wait);
+    };
+  }
+
+  private void beginChain() {
+    payers.order("anna", out -> out.schedule("renew", ofSeconds(8), chain()));
     world.pass(ofSeconds(1));
+  }
+
+  private long nowMillis() {
+    return world.timeOfDayMillis(world.nodes().getFirst());
+  }
+
+  /** Returns a timer that is due in eight seconds, and has no seed, as before level 6. */
+  private TimerChange.Builder oldTimer(String name, Object command) {
+    return TimerChange.newBuilder()
+        .setName(name)
+        .setDue(nowMillis() + 8_000)
+        .setCommand(new PayloadCodec(world.system(0).classicSystem()).serialize(command));
+  }
+
+  /** Stores a row as it is. Call it before any entity has run. */
+  private void store(TimerChange.Builder row) {
+    WriteRows.Builder write =
+        WriteRows.newBuilder()
+            .setPersistenceId("Payer|anna")
+            .setRows(Rows.newBuilder().setTime(nowMillis()).addTimers(row));
+    Command command = Command.newBuilder().setWriteRows(write).build();
+    assertThat(world.get(world.shards(0).of("Payer|anna").write(command)).hasDone()).isTrue();
   }
 
   /** Each outcome of a charge causes a mail. */
@@ -103,23 +134,17 @@ class CallKeysTest extends CallSteps {
     node.wipe();
     node.configure(
         ConfigFactory.parseString(
-            "troupe.compatibility.max-level = 7, troupe.sharding { await-restore = on, shards = "
-                + shards
-                + " }"));
+            "troupe.sharding { await-restore = on, shards = " + shards + " }"));
     node.restart();
     start();
     SteppedRestore.run(world, NodeProcess.of(node), backup, Integer.MAX_VALUE);
   }
 
-  private URI backUpChain() {
-    start();
-    beginChain();
-    return backUp("backups");
-  }
-
   @Test
   void a_chain_has_the_same_keys_after_a_restore_and_other_keys_after_an_erasure() {
-    URI backup = backUpChain();
+    start();
+    beginChain();
+    URI backup = backUp("backups");
     List<String> keys = keysOfChain();
 
     restore(backup, 3);
@@ -131,9 +156,10 @@ class CallKeysTest extends CallSteps {
   }
 
   @Test
-  @Given(settings = "troupe.compatibility.max-level = 5")
-  void a_timer_of_an_earlier_level_causes_the_same_keys_in_each_restore() {
-    URI backup = backUpChain();
+  void a_stored_timer_without_a_seed_causes_the_same_keys_in_each_restore() {
+    start();
+    store(oldTimer("renew", chain()));
+    URI backup = backUp("backups");
     restore(backup, 2);
     List<String> keys = keysOfChain();
 
@@ -221,16 +247,27 @@ class CallKeysTest extends CallSteps {
   }
 
   @Test
-  @Given(settings = "troupe.compatibility.max-level = 6")
-  void all_that_a_backup_of_level_6_causes_keeps_the_keys_that_it_had_at_that_level() {
+  void a_stored_chain_with_a_seed_of_level_6_counts_its_effects_as_listed_also_after_a_restore() {
+    ByteString seed = ByteString.copyFromUtf8("0123456789abcdef");
     customers = List.of("cleo", "ben");
-    URI backup = backUpChargesOfAll();
+    start();
+    store(oldTimer("renew", renewal()).setSeed(seed));
+    URI backup = backUp("backups");
     Map<String, String> keys = keysByRequest();
 
     restore(backup, 3);
 
-    assertThat(world.shardsAt(0).get(0).supports(Feature.SORTED_EFFECTS)).isTrue();
     assertThat(keysByRequest()).isEqualTo(keys);
+    ByteString ofFirstTimer = Seeds.derive(seed, "timer", 1);
+    assertThat(keys)
+        .containsEntry("mail cleo", keyOfMail(seed, 1))
+        .containsEntry("mail ben", keyOfMail(seed, 2))
+        .containsEntry("timer cleo anna cleo", keyOfMail(ofFirstTimer, 1))
+        .containsEntry("timer cleo anna ben", keyOfMail(ofFirstTimer, 2));
+  }
+
+  private static String keyOfMail(ByteString cause, int place) {
+    return Seeds.asKey(Seeds.derive(cause, "call mail", place));
   }
 
   private static Order monthly(int months) {
@@ -264,14 +301,19 @@ class CallKeysTest extends CallSteps {
   }
 
   @Test
-  @Given(settings = "troupe.compatibility.max-level = 5")
-  void calls_of_an_earlier_level_keep_their_keys_and_cause_different_ones() {
+  void stored_calls_without_seeds_keep_their_keys_and_cause_different_ones() {
     start();
-    payers.provider = request -> new CompletableFuture<>();
-    payers.callOften("anna", CHARGE, "card", 3);
+    payers.provider = _ -> new CompletableFuture<>();
+    List<String> begun = List.of("first", "second", "third");
+    for (String key : begun) {
+      store(
+          oldTimer(key, "card")
+              .setDue(nowMillis())
+              .setCall(
+                  Call.newBuilder().setKind(CHARGE.name()).setKey(key).setAwaitsOutcome(true)));
+    }
     world.pass(ofSeconds(1));
     URI backup = backUp("backups");
-    List<String> begun = payers.attempts.stream().map(Attempt::key).toList();
     payers.attempts.clear();
     payers.provider = CompletableFuture::completedFuture;
 

@@ -11,12 +11,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.spi.DeliveryFilter;
 import io.troupe.sharding.spi.StoredDelivery;
 import io.troupe.simulator.actors.Payers.Attempt;
@@ -424,27 +422,5 @@ class CallOutcomesTest extends CallSteps {
 
     assertThat(payers.notesOf("bank")).containsExactly("debit");
     assertThat(payers.notesOf("anna")).containsExactly("debit: debit");
-  }
-
-  @Test
-  @Given(settings = "troupe.compatibility.max-level = 4")
-  void below_its_level_a_write_with_a_call_stores_nothing_and_says_why() {
-    payers.start(POLICY);
-    payers.order(
-        "anna",
-        out -> {
-          out.schedule("t", ofHours(1), new Note("timer", null));
-          out.call(CHARGE, "card");
-        });
-    payers.order("ben", out -> out.schedule("t", ofHours(1), new Note("timer", null)));
-    Rows.Builder rows = Rows.newBuilder();
-    rows.addTimersBuilder().setGivesUp("why");
-    var reached = world.shardsAt(0).get(0).awaitLevelOf(rows.build());
-    world.await("it waits on", reached.toCompletableFuture()::isDone);
-
-    assertThatThrownBy(reached.toCompletableFuture()::join)
-        .hasMessageContaining("calls need compatibility level 5");
-    assertThat(payers.attempts).isEmpty();
-    assertThat(payers.waiting()).isOne();
   }
 }

@@ -99,19 +99,6 @@ class ChangedEngineTest {
   }
 
   @Test
-  void a_node_that_may_still_be_rolled_back_stays_on_leveldb() throws IOException {
-    try (StoredAccounts accounts =
-        new StoredAccounts(directory, 1, NATIVE, "troupe.compatibility.max-level = 3")) {
-      accounts.assertServed(ALONE);
-
-      restart(accounts, ROCKSDB.settings());
-
-      assertRunsOn(NATIVE, accounts, ALONE);
-      awaitProblem(accounts, ALONE, "a rollback was still possible");
-    }
-  }
-
-  @Test
   void a_node_whose_copy_meets_damage_is_repaired_into_the_new_engine() throws IOException {
     try (StoredAccounts accounts = filled(NODES, "troupe.sharding.state.scan-rate = 0")) {
       accounts.cluster.stop("node-3");

@@ -257,7 +257,6 @@ class ErasureTest {
 
   /** Each write also stores a receipt. */
   private static void setTimers(Shard shard, int count) {
-    get(shard.awaitRows());
     for (int from = 0; from < count; from += 500) {
       Rows.Builder rows = RowCommands.keyed(RowCommands.given(SECRET + from), Long.MAX_VALUE);
       IntStream.range(from, from + 500)

@@ -15,11 +15,12 @@ import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
-import io.troupe.sharding.internal.proto.rows.ReadDue;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.RowCommands;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -44,10 +45,9 @@ class ExpiryInRealTimeTest {
       Shards shards = get(StoreNode.get(cluster.system("node-1")).shards().open());
       Shard sender = shards.of(ANNA);
       Shard receiver = shards.of(BOB);
-      get(sender.awaitRows());
       long beginNanos = System.nanoTime();
       get(sender.write(writeRows(ANNA, rows().addSends(send(BOB, "command")))));
-      Query.Builder first = Query.newBuilder().setDue(ReadDue.newBuilder().setLimit(1));
+      Query.Builder first = RowCommands.readDue(DueOrder.UNTRIED, Long.MAX_VALUE);
       DueDeliveries due = get(sender.readRows(first)).getDue();
       Command arrival =
           writeRows(

@@ -4,7 +4,6 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.contract.Streams.Live;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
@@ -137,9 +136,6 @@ class LiveQueriesTest {
   @ParameterizedTest
   @ValueSource(strings = {HOLDER, GUEST})
   void idle_queries_read_nothing_while_others_write(String node) {
-    shards(node)
-        .all()
-        .forEach(shard -> get(shard.await(Feature.ID_AND_STATE_QUERIES, "this test needs")));
     List<Live<Long>> idle =
         IntStream.range(0, QUERIES).mapToObj(i -> run(node, query(node, i, prefix + i))).toList();
     for (int sequenceNr = 1; sequenceNr <= 2; sequenceNr++) {
@@ -239,27 +235,5 @@ class LiveQueriesTest {
           return Optional.of(true)
               .filter(any -> System.nanoTime() - last[1] > 10 * REFRESH_MILLIS * 1_000_000);
         });
-  }
-
-  @Test
-  @Tag("soak")
-  void a_cluster_at_level_1_serves_live_queries_of_a_node_without_shards(@TempDir Path directory) {
-    Rig usual = cluster;
-    try (Rig old =
-        Rig.of(1, directory).settings(SETTINGS + "\ntroupe.compatibility.max-level = 1").start()) {
-      cluster = old;
-      old.startUnready(GUEST, NodeSettings.GUEST);
-      List<String> both = List.of(HOLDER, GUEST);
-      List<Live<Long>> all =
-          IntStream.range(0, 6)
-              .mapToObj(i -> run(both.get(i / 3), query(both.get(i / 3), i, prefix)))
-              .toList();
-      for (long number : List.of(1L, 2L, 3L)) {
-        get(write(prefix + "|a", number, prefix));
-        all.forEach(query -> assertThat(query.take(1)).containsExactly(number));
-      }
-    } finally {
-      cluster = usual;
-    }
   }
 }

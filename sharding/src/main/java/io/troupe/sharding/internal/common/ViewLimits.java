@@ -20,9 +20,6 @@ public final class ViewLimits {
   /** The most rows or ids of a page. */
   public static final int MAX_PAGE = 1_000;
 
-  /** The releases of lower levels refuse each write of an entity that has a larger value. */
-  public static final int MAX_VALUE_BYTES_BELOW_LEVEL = 16 << 10;
-
   /** Ends a {@link #shortened} id. */
   public static final String ELLIPSIS = "...";
 

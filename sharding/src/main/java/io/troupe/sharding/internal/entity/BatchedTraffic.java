@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
@@ -69,14 +68,12 @@ final class BatchedTraffic {
 
   /**
    * @param regions takes the messages for this node's regions
-   * @param hasSentSingly see {@link Link.Setup}
    */
   BatchedTraffic(
       ActorSystem<?> system,
       NodeId self,
       Measurements measurements,
-      Consumer<RegionMessage> regions,
-      BooleanSupplier hasSentSingly) {
+      Consumer<RegionMessage> regions) {
     ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
     Config config = system.settings().config();
     this.host = ReplicaHost.get(system);
@@ -100,8 +97,7 @@ final class BatchedTraffic {
                 Heap.of(config).queue(QUEUE_BYTES),
                 config.getInt(ARTERY + "outbound-message-queue-size"),
                 this::open,
-                this::countDropped,
-                hasSentSingly),
+                this::countDropped),
             RegionTransport.PATH);
     this.replies = new AskReplies(classic, this::asker);
     // Artery would bring the same batch to this path.

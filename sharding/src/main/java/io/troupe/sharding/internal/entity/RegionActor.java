@@ -1,8 +1,6 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.actors.Leadership;
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
@@ -107,7 +105,6 @@ final class RegionActor extends AbstractBehavior<Object> {
   private final TimerScheduler<Object> timers;
   private final org.apache.pekko.actor.ActorContext classic;
   private final RandomGenerator random;
-  private final Compatibility compatibility;
   private final RegionQueries queries;
   private final Measurements.OfType measured;
   private final UsedTypes.OfType use;
@@ -128,7 +125,6 @@ final class RegionActor extends AbstractBehavior<Object> {
     this.timers = timers;
     ReplicaHost host = ReplicaHost.get(context.getSystem());
     this.random = host.surroundings().newRandom();
-    this.compatibility = host.compatibility();
     this.classic = Adapter.toClassic(context);
     this.queries = new RegionQueries(context.getSystem(), setup);
     this.extractor = Extractor.typed(setup.type());
@@ -150,7 +146,6 @@ final class RegionActor extends AbstractBehavior<Object> {
                 host::isReachable,
                 random::nextLong,
                 backlog),
-            compatibility::level,
             shard ->
                 context.pipeToSelf(
                     shard.findLeader(), (found, failure) -> new LeaderSought(shard.number())));
@@ -286,7 +281,7 @@ final class RegionActor extends AbstractBehavior<Object> {
             setup.run().clock().getAsLong(),
             sender.equals(classic.system().deadLetters()) ? null : sender,
             addressed.isEnvelope() ? addressed.message() : null,
-            addressed.isUnderLease() && compatibility.supports(Feature.ASKS_UNDER_LEASE),
+            addressed.isUnderLease(),
             setup.interruptsAsks() || addressed.message() instanceof Keyed ? ask : null,
             trace));
     if (ask != null) {

@@ -2,8 +2,6 @@ package io.troupe.sharding.internal.entity;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
@@ -36,9 +34,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Carries messages between the regions of different nodes: as {@link BatchedTraffic}, or one by one
- * through Artery before level 2, for types with large messages, and if Artery has instruments.
- * Those add metadata such as a tracing context to each message, and agents tie them to Artery's own
- * stages. Replies to single messages take Artery too. Thread-safe.
+ * through Artery for types with large messages, and if Artery has instruments. Those add metadata
+ * such as a tracing context to each message, and agents tie them to Artery's own stages. Replies to
+ * single messages take Artery too. Thread-safe.
  */
 final class RegionTransport {
   private static final Logger LOG = LoggerFactory.getLogger(RegionTransport.class);
@@ -64,25 +62,21 @@ final class RegionTransport {
 
   private final ActorSystem<?> system;
   private final ReplicaHost host;
-  private final Compatibility compatibility;
   private final Measurements measurements;
   private final boolean isUntrusted;
   private final boolean isInstrumented;
   private final BatchedTraffic batches;
   private final Map<Destination, Consumer<Object>> destinations = new ConcurrentHashMap<>();
   private final Map<String, Region> regions = new ConcurrentHashMap<>();
-  private volatile boolean hasSentBelowLevel;
 
   /** Starts the actor that receives other nodes' messages. */
   RegionTransport(ActorSystem<?> system, NodeId self, Measurements measurements) {
     this.system = system;
     this.host = ReplicaHost.get(system);
-    this.compatibility = host.compatibility();
     this.measurements = measurements;
     this.isUntrusted = RemoteActors.isUntrusted(system.classicSystem());
     this.isInstrumented = !system.settings().config().getStringList(INSTRUMENTS).isEmpty();
-    this.batches =
-        new BatchedTraffic(system, self, measurements, this::toRegion, this::hasSentSingly);
+    this.batches = new BatchedTraffic(system, self, measurements, this::toRegion);
     SystemActors.startStateless(
         system, Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
   }
@@ -110,30 +104,16 @@ final class RegionTransport {
     }
     Region region = regions.get(message.origin().type());
     boolean isLarge = region != null && region.isLarge();
-    if (!isLarge && !isInstrumented && maySendBatch()) {
+    if (!isLarge && !isInstrumented) {
       return batches.send(node, withSupport(message, node));
     }
     senderTo(new Destination(peer.address(), isLarge)).accept(withSupport(message, node));
     return Optional.empty();
   }
 
-  /** Reads the level again after the note, so that {@link #hasSentSingly} misses no message. */
-  private boolean maySendBatch() {
-    if (!compatibility.supports(Feature.MESSAGE_BATCHES)) {
-      hasSentBelowLevel = true;
-    }
-    return compatibility.supports(Feature.MESSAGE_BATCHES);
-  }
-
-  private boolean hasSentSingly() {
-    return !compatibility.supports(Feature.MESSAGE_BATCHES) || hasSentBelowLevel;
-  }
-
   /** The number is read as the message leaves, and so after its sender has sent it. */
   private RegionMessage withSupport(RegionMessage message, NodeId node) {
-    return message instanceof ToHost sent && compatibility.supports(Feature.CARRIED_SUPPORT)
-        ? sent.withSupport(host.supportFor(node))
-        : message;
+    return message instanceof ToHost sent ? sent.withSupport(host.supportFor(node)) : message;
   }
 
   private Consumer<Object> senderTo(Destination destination) {

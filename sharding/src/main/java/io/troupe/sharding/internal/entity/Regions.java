@@ -3,13 +3,12 @@ package io.troupe.sharding.internal.entity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.internal.cluster.health.LeaderQuota;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.Serializers;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.entity.delivery.NodeCalls;
@@ -323,9 +322,12 @@ public final class Regions implements Extension {
       return Extractor.typed(name);
     }
     differences.reportExtractor();
-    Compatibility compatibility = ReplicaHost.get(system).compatibility();
-    TypedEnvelopes envelopes = new TypedEnvelopes(system, compatibility::level);
-    return Extractor.typed(name, entity.messageExtractor().get(), envelopes::travels);
+    // An envelope without a serializer stays here, and only its content travels.
+    Serializers serializers = new Serializers(system);
+    return Extractor.typed(
+        name,
+        entity.messageExtractor().get(),
+        envelope -> serializers.hasOneFor(envelope.getClass()));
   }
 
   /**

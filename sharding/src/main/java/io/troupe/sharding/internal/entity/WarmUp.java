@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.ring.KeySpace;
@@ -73,10 +72,7 @@ final class WarmUp {
     this.store = new WarmUpStore(system, keys);
     this.key = EntityTypeKey.create((Class<ActorRef<Object>>) (Class<?>) ActorRef.class, TYPE);
     this.isPersistent = StoreContract.DURABLE_EFFECTS.fits(system.classicSystem());
-    this.askKeys =
-        usesKeys && ReplicaHost.get(system).compatibility().supports(Feature.ROWS)
-            ? new AskKeys(system, store.run())
-            : null;
+    this.askKeys = usesKeys ? new AskKeys(system, store.run()) : null;
     this.asks = new Asks(TYPE, false, store.run(), store.shards());
     RegionActor.Setup setup =
         new RegionActor.Setup(

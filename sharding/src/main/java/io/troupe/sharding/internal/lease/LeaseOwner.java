@@ -11,7 +11,6 @@ import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.proto.lease.LeaseRecord;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.shard.client.Shards;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -36,9 +35,6 @@ public final class LeaseOwner {
   /** A write is decided anew if another came first, which may be a late one of this owner. */
   private static final int MAX_WRITES = 3;
 
-  /** When this owner first saw the write of another holder. */
-  private record Sighting(long change, long sinceNanos) {}
-
   private final LeaseTerms terms;
   private final NodeRun run;
   private final ExecutionContextExecutor executor;
@@ -52,7 +48,6 @@ public final class LeaseOwner {
 
   private long attempts;
   private @Nullable Tenure tenure;
-  private @Nullable Sighting sighting;
   private @Nullable Consumer<Optional<Throwable>> onLost;
 
   /**
@@ -166,21 +161,10 @@ public final class LeaseOwner {
         });
   }
 
-  /**
-   * The shard's replicas free a lease that has expired. Those of an earlier release do not, so this
-   * owner counts, too. The timeout is that of the holder, whose settings may differ.
-   */
-  private synchronized boolean mayTake(StoredLease lease, Reading found) {
+  /** The shard's leader frees a lease that has expired. This node's replica may know it sooner. */
+  private boolean mayTake(StoredLease lease, Reading found) {
     long holder = found.lease().getHolder();
-    if (holder == 0 || holder == own.getHolder() || lease.hasExpired(found)) {
-      return true;
-    }
-    long now = run.clock().getAsLong();
-    if (sighting == null || sighting.change() != found.change()) {
-      sighting = new Sighting(found.change(), now);
-    }
-    return Duration.ofNanos(now - sighting.sinceNanos()).toMillis()
-        >= found.lease().getTimeoutMillis();
+    return holder == 0 || holder == own.getHolder() || lease.hasExpired(found);
   }
 
   /** An acquisition for which nobody waits any more, or which is too old, is given back. */
@@ -230,8 +214,7 @@ public final class LeaseOwner {
             result.completeExceptionally(
                 new LeaseTimeoutException(
                     ("%s was not %s within lease-operation-timeout (%d ms): try again. Its shard"
-                            + " needs a majority of nodes that have started the store, and"
-                            + " compatibility level 3")
+                            + " needs a majority of nodes that have started the store")
                         .formatted(terms, verb, terms.operationTimeout().toMillis())));
           }
         };

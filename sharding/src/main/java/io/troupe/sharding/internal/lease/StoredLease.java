@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.lease;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.common.NodeRun;
@@ -44,8 +43,7 @@ record StoredLease(Shard shard, String id, NodeRun run) {
   CompletionStage<Reading> read() {
     Query query = Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)).build();
     return shard
-        .await(Feature.LEASES, "leases need")
-        .thenCompose(reached -> shard.read(query))
+        .read(query)
         .thenApply(page ->
             page.getItemsCount() == 0
                 ? StateRecord.getDefaultInstance()

@@ -1,8 +1,6 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.Codec;
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.PrefacingCodec;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -10,12 +8,8 @@ import io.troupe.sharding.internal.shard.machine.LeaderPromises;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/**
- * The commands of one shard, with the prefaces of its leader. The level travels with every message,
- * so a leader whose log has a reservation is at the level that writes prefaces.
- */
-record CommandCodec(LeaderPromises promises, Compatibility compatibility)
-    implements PrefacingCodec<Command> {
+/** The commands of one shard, with the prefaces of its leader. */
+record CommandCodec(LeaderPromises promises) implements PrefacingCodec<Command> {
   private static final Codec<Command> BYTES = new ProtobufCodec<>(Command.parser());
 
   @Override
@@ -30,8 +24,6 @@ record CommandCodec(LeaderPromises promises, Compatibility compatibility)
 
   @Override
   public Optional<Command> preface(long term, long firstIndex) {
-    return compatibility.supports(Feature.LEADER_PROMISES)
-        ? promises.preface(term, firstIndex)
-        : Optional.empty();
+    return promises.preface(term, firstIndex);
   }
 }

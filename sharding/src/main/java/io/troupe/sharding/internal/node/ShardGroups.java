@@ -63,7 +63,7 @@ record ShardGroups(
       LocalReplica<Command, Query, Reply> replica =
           LocalReplica.open(
               host,
-              describe(number, count, database, link, memory, shared),
+              describe(number, count, database, link, memory),
               StoreSettings.GROUP_OPTIONS,
               first.nodesOf(number),
               pastOf(number, first, hasBegun),
@@ -84,12 +84,7 @@ record ShardGroups(
   }
 
   private static ReplicatedGroup<Command, Query, Reply> describe(
-      int number,
-      int count,
-      ShardDatabase database,
-      ReplicaLink link,
-      ShardMemory memory,
-      Shard.Shared shared) {
+      int number, int count, ShardDatabase database, ReplicaLink link, ShardMemory memory) {
     return ReplicatedGroup.onDisk(
         NAME + number,
         () ->
@@ -97,7 +92,7 @@ record ShardGroups(
                 number,
                 (opened, durability) ->
                     new ShardMachine(opened, number, count, durability, memory, link)),
-        new CommandCodec(link.promises(), shared.compatibility()),
+        new CommandCodec(link.promises()),
         new ProtobufCodec<>(Query.parser()),
         new ProtobufCodec<>(Reply.parser()));
   }

@@ -133,9 +133,8 @@ public final class StoreNode implements Extension {
             host.pace(),
             host.directory("shards"),
             settings,
-            host.compatibility()::level,
             new RingFile(host).isReplicated());
-    this.engineChange = new EngineChange(database, settings.stateOptions().engine());
+    this.engineChange = new EngineChange(database);
     this.maintenance = new Maintenance(shared, database, shards.largeItems(), ring::placement);
     Adapter.toClassic(system).registerOnTermination(database::close);
     this.health =

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.rehearsal;
 
 import static io.troupe.sharding.internal.backup.saved.UnreadableObjectException.reading;
 
-import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -180,11 +179,7 @@ final class EntityChecks {
   private void makeRows(Trial trial, DeclaredEffects effects, Recovered recovered) {
     TypeViews views =
         new TypeViews(
-            effects.typeKey().name(),
-            effects.views(),
-            effects.rows(),
-            payloads::serialize,
-            () -> Compatibility.NEWEST);
+            effects.typeKey().name(), effects.views(), effects.rows(), payloads::serialize);
     for (View<?> view : effects.views()) {
       try {
         for (KeyedValue row : views.encode(view, recovered.state()).getRowsList()) {

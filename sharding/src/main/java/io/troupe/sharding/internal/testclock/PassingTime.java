@@ -230,7 +230,7 @@ public final class PassingTime {
       throws Restless {
     List<KeptViews> kept = new ArrayList<>();
     for (Shard shard : shards) {
-      kept.add(await(shard.awaitViews().thenCompose(level -> ViewReads.keptBy(shard))));
+      kept.add(await(ViewReads.keptBy(shard)));
     }
     ViewState state = ViewState.of(kept, view, types);
     if (state.isReady()) {

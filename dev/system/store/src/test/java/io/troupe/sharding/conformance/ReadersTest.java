@@ -2,8 +2,6 @@ package io.troupe.sharding.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.Feature;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.rig.samples.EventScript;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
@@ -46,14 +44,6 @@ class ReadersTest extends Cases {
 
   @Case
   Object an_entity_writes_after_its_id_was_read_on_each_node_and_by_another_type(Run run) {
-    if (run.isTroupe()) {
-      for (ActorSystem<?> node : run.systems()) {
-        Waiting.until(
-            "the level has risen",
-            () -> ReplicaHost.get(node).compatibility().level(),
-            level -> Feature.NAMED_CLAIMANTS.isIn(level));
-      }
-    }
     return List.of(
         readAndWrite(run, run.typeName() + "A", "|"), readAndWrite(run, run.typeName() + "B", "-"));
   }

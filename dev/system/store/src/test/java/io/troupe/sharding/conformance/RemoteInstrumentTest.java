@@ -2,17 +2,14 @@ package io.troupe.sharding.conformance;
 
 import static io.troupe.sharding.conformance.Run.TIMEOUT;
 import static io.troupe.testkit.multijvm.Waiting.get;
-import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.ReplicaHost;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.WrappedMessage;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -89,9 +86,6 @@ class RemoteInstrumentTest extends Cases {
 
   @SuppressWarnings("unchecked") // the content of a command is where to reply
   private static List<String> askWithTraces(Run run) {
-    if (run.isTroupe()) {
-      run.systems().forEach(system -> awaitBatches(run, system));
-    }
     EntityTypeKey<Traced> type = run.typeKey(Traced.class);
     run.init(
         Entity.of(
@@ -110,11 +104,5 @@ class RemoteInstrumentTest extends Cases {
             .toList();
     assertThat(traces).containsOnly("command 5, reply 7");
     return traces;
-  }
-
-  /** At level 1 all messages take Artery anyway. */
-  private static void awaitBatches(Run run, ActorSystem<?> system) {
-    untilAsserted(
-        () -> assertThat(ReplicaHost.get(system).compatibility().level()).isGreaterThan(1));
   }
 }

@@ -255,17 +255,6 @@ class CallsTest {
           .contains("0 sends, 0 timers and 1 call");
     }
     provider.isMended = true;
-    String level4 = "troupe.compatibility.max-level = 4\n";
-    try (Rig early = oneNode(provider, level4 + AWAIT_RESTORE).startUnready()) {
-      assertThat(get(ShardingAdmin.get(early.system()).restore(backups, progress -> {})))
-          .asString()
-          .contains("needs compatibility level 7");
-    }
-    try (Rig early = oneNode(provider, level4).start()) {
-      assertThat(get(ShardingAdmin.get(early.system()).importFrom(file, progress -> {})))
-          .asString()
-          .contains("has calls, which need compatibility level 7");
-    }
 
     try (Rig restored = oneNode(provider, AWAIT_RESTORE).startUnready()) {
       done(ShardingAdmin.get(restored.system()).restore(backups, progress -> {}));

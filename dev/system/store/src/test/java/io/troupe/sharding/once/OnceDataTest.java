@@ -5,7 +5,6 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Purse;
@@ -34,7 +33,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -57,6 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OnceDataTest {
   private static final EntityTypeKey<Command> VAULT = EntityTypeKey.create(Command.class, "Vault");
   private static final Consumer<Progress> UNSEEN = progress -> {};
+  private static final long FAR_AWAY = 9_000_000_000_000L;
   private static final Command PAY =
       Command.of(
           "pay",
@@ -80,7 +79,6 @@ class OnceDataTest {
 
     old = oldCluster.system("node-1");
     backups = shared.resolve("backups").toUri();
-    get(shardOf(old, "Purse|anna").awaitRows());
     assertThat(ask(old, "pay", PAY)).containsExactly("pay");
     done(ShardingAdmin.get(old).backup(backups, true, UNSEEN));
 
@@ -201,25 +199,26 @@ class OnceDataTest {
   }
 
   @Test
-  void rows_of_an_earlier_level_keep_their_seeds_in_an_import() {
-    Path early = directory.resolve("early.jsonl");
+  void rows_that_were_stored_without_seeds_cause_the_same_keys_after_an_import() {
     Path file = directory.resolve("all.jsonl");
     List<?> seeds;
-    try (Rig cluster = withoutVaults("source").build()) {
-      ActorSystem<?> node = cluster.start("node-1", "troupe.compatibility.max-level = 5");
-      ask(node, "pay", PAY);
-      done(ShardingAdmin.get(node).export(early, UNSEEN));
-      assertThat(early).content().doesNotContain("\"seed\"");
-      cluster.stop("node-1");
-
-      ActorSystem<?> risen = cluster.start("node-1", "troupe.compatibility.max-level = 6");
-      awaitSeeds(risen);
-      seeds = waiting(risen, "Purse|anna").stream().map(Seeds::of).toList();
-      done(ShardingAdmin.get(risen).export(file, UNSEEN));
+    try (Rig cluster = withoutVaults("source").start()) {
+      ActorSystem<?> node = cluster.system();
+      store(
+          node,
+          "Purse|anna",
+          RowCommands.rows()
+              .addSends(RowCommands.send("Vault|v", "first"))
+              .addSends(RowCommands.send("Vault|v", "second"))
+              .addSends(RowCommands.send("Vault|w", "third"))
+              .addTimers(RowCommands.timer("far", FAR_AWAY))
+              .addTimers(RowCommands.timer("further", FAR_AWAY + 1)));
+      assertThat(waiting(node, "Purse|anna")).allMatch(it -> it.getSeed().isEmpty());
+      seeds = waiting(node, "Purse|anna").stream().map(Seeds::of).toList();
+      done(ShardingAdmin.get(node).export(file, UNSEEN));
     }
 
     try (Rig cluster = withoutVaults("destination").start()) {
-      awaitSeeds(cluster.system());
       done(ShardingAdmin.get(cluster.system()).importFrom(file, UNSEEN));
 
       assertThat(waiting(cluster.system(), "Purse|anna").stream().map(Seeds::of))
@@ -232,11 +231,6 @@ class OnceDataTest {
     return Rig.of(1, directory.resolve(name))
         .settings(NodeSettings.NO_NETWORK + "troupe.sharding.shards = 2")
         .onStart(Purse::init);
-  }
-
-  private static void awaitSeeds(ActorSystem<?> node) {
-    untilAsserted(
-        () -> assertThat(shardOf(node, "Purse|anna").supports(Feature.SEEDS_AND_GROUPS)).isTrue());
   }
 
   /** The timers take several pages, and their names have the opposite order. */
@@ -319,12 +313,5 @@ class OnceDataTest {
 
     assertThat(copied.events()).isEqualTo(2);
     assertThat(copied.warnings()).asString().contains("2 sends and 1 timer", "2 idempotency keys");
-  }
-
-  private static void requireRefused(CompletionStage<?> job, String reason) {
-    assertThat(get(job))
-        .isInstanceOf(AdminResult.Refused.class)
-        .asString()
-        .contains(reason + " compatibility level 7");
   }
 }

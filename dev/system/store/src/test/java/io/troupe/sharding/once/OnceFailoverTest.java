@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,24 +59,6 @@ class OnceFailoverTest {
           ReplicatedSharding.get(cluster.system("node-4")).entityRefOnce(Purse.TYPE, "dying");
       get(ask(keyedFromGuest, Command.of("the guest has found the next host")));
       assertThat(patient).as("with interrupt-asks = off").isNotDone();
-    }
-  }
-
-  @Test
-  @Tag("ci")
-  void a_key_is_refused_by_name_below_its_level(@TempDir Path directory) {
-    try (Rig cluster =
-        Rig.of(1, directory)
-            .settings("troupe.compatibility.max-level = 2")
-            .onStart(Purse::init)
-            .start()) {
-      ReplicatedSharding sharding = ReplicatedSharding.get(cluster.system("node-1"));
-
-      OnceTest.assertCommandFails(
-          ask(sharding.entityRefOnce(Purse.TYPE, "old"), Command.of("keyed")),
-          "compatibility level 3");
-      assertThat(get(ask(sharding.entityRefFor(Purse.TYPE, "old"), Command.of("plain"))))
-          .containsExactly("plain");
     }
   }
 }

@@ -8,7 +8,15 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.contract.OnJournal;
 import io.troupe.persistence.contract.Streams;
 import io.troupe.persistence.contract.Streams.Live;
+import io.troupe.persistence.database.StateDatabase;
 import io.troupe.rig.NodeSettings;
+import io.troupe.sharding.TestEngine;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +24,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.query.DeletedDurableState;
 import org.apache.pekko.persistence.query.DurableStateChange;
 import org.apache.pekko.persistence.query.Offset;
@@ -180,17 +189,27 @@ class StateQueriesTest extends OnJournal {
   }
 
   @Test
-  void states_that_were_stored_at_level_1_are_found_at_level_2(@TempDir Path elsewhere) {
+  void states_that_were_stored_without_offsets_are_found(@TempDir Path elsewhere)
+      throws IOException {
     String data = "troupe.data-dir = \"%s\"\n".formatted(elsewhere);
-    restartWith(data + "troupe.compatibility.max-level = 1");
+    restartWith(data);
+    Shards shards = get(StoreNode.get(Adapter.toTyped(journal.system())).shards().open());
+    StateRecord old =
+        StateRecord.newBuilder()
+            .setRevision(1)
+            .setTag(type())
+            .setState(new PayloadCodec(journal.system()).serialize("old"))
+            .build();
     List<String> ids = IntStream.range(0, 700).mapToObj(i -> type() + "|" + i).toList();
-    ids.stream()
-        .map(it -> states().upsertObject(it, 1, "old", type()))
-        .toList()
-        .forEach(Streams::get);
+    StateDatabase.Changes stored = new StateDatabase.Changes();
+    ids.forEach(it -> stored.put(new ShardKeys(shards.numberOf(it)).state(it), old.toByteArray()));
+    stop();
+    try (StateDatabase database =
+        StateDatabase.open(elsewhere.resolve("shards"), TestEngine.USUAL.options(1 << 20))) {
+      database.write(stored);
+    }
 
-    // A node that ran before keeps its level for ten seek intervals.
-    restartWith(data + "troupe.gateway.seek-interval = 20ms");
+    restartWith(data);
 
     assertThat(all(states().currentChanges(type(), START).map(it -> it.persistenceId())))
         .containsExactlyInAnyOrderElementsOf(ids);

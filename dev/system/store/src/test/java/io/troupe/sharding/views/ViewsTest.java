@@ -157,20 +157,6 @@ class ViewsTest {
     assertThat(get(views.count(view.all().after(cursor)))).isEqualTo(14_903);
   }
 
-  @Test
-  @Tag("full")
-  void rows_are_counted_while_a_node_may_be_of_an_earlier_release() {
-    String old = NodeSettings.NO_NETWORK + "troupe.compatibility.max-level = 4";
-    try (Rig cluster = Rig.of(1).settings(old).start()) {
-      View<Integer> view = View.of("words", Integer.class);
-      EntityTypeKey<Write> type = start(cluster.system(), "Words", view);
-      String many = String.join(" ", IntStream.range(0, 900).mapToObj(n -> "w" + n).toList());
-      IntStream.range(0, 4).forEach(id -> get(ask(cluster.system(), type, "id-" + id, many)));
-
-      assertThat(get(Views.get(cluster.system()).count(view.all()))).isEqualTo(3_600);
-    }
-  }
-
   static List<String> all(ActorSystem<?> on, ViewQuery<?> query) {
     return get(
         Views.get(on).stream(query)

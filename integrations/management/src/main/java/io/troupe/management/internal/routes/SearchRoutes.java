@@ -134,18 +134,14 @@ public final class SearchRoutes {
   }
 
   private static CompletionStage<Ids> idsOf(StoredViews views, List<String> types, String text) {
-    int bar = text.indexOf('|');
-    Stream<EntityQuery> whole =
-        views.listsPersistenceIds()
-            ? Stream.of(query(Optional.empty(), text))
-            : Stream.of(bar)
-                .filter(at -> at > 0)
-                .map(at -> query(Optional.of(text.substring(0, at)), text.substring(at + 1)));
     Comparator<String> wholeMatchesFirst =
         Comparator.comparing(
             id -> !id.equals(text) && !id.substring(id.indexOf('|') + 1).equals(text));
     return FewAtOnce.map(
-            Stream.concat(types.stream().map(it -> query(Optional.of(it), text)), whole).toList(),
+            Stream.concat(
+                    types.stream().map(it -> query(Optional.of(it), text)),
+                    Stream.of(query(Optional.empty(), text)))
+                .toList(),
             query -> query.read(views).thenApply(query::persistenceIdsIn))
         .thenApply(all ->
             new Ids(

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.delivery;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.NodeRun;
@@ -114,10 +113,8 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
     }
 
     shards.begin(shard.number());
-    Keying.Builder keying = keyingOf(delivery.getId(), seen, term, manner);
-    if (shard.supports(Feature.SEEDS_AND_GROUPS) || !delivery.getSeed().isEmpty()) {
-      keying.setSeed(Seeds.of(delivery));
-    }
+    Keying.Builder keying =
+        keyingOf(delivery.getId(), seen, term, manner).setSeed(Seeds.of(delivery));
     Keyed keyed = new Keyed(keying.build(), delivery.getCommand(), delivery.getDue());
     LimitedEntityRef<Object> entity =
         new LimitedEntityRef<>(

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.delivery;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.proto.rows.CallOutcome;
@@ -72,11 +71,7 @@ final class EndedAttempts {
 
   void failed(DeliveryId call, long nextAttempt, String why, CallPause pause) {
     failed(call, nextAttempt, why);
-    CallPause stored =
-        hasSeedsAndCounts()
-            ? pause
-            : pause.toBuilder().clearWithoutAttempt().clearNamedPauses().build();
-    failed.computeIfPresent(call.getNumber(), (any, it) -> it.toBuilder().setPause(stored).build());
+    failed.computeIfPresent(call.getNumber(), (any, it) -> it.toBuilder().setPause(pause).build());
   }
 
   /** Returns the end of a pause that the shard may not have yet, or 0. */
@@ -98,11 +93,7 @@ final class EndedAttempts {
   void outcome(Delivery call, Serialized command, long nowMillis) {
     CallOutcome.Builder outcome =
         CallOutcome.newBuilder().setId(call.getId()).setCommand(command).setTime(nowMillis);
-    ofCalls.add((hasSeedsAndCounts() ? outcome.setSeed(Seeds.of(call)) : outcome).build());
-  }
-
-  private boolean hasSeedsAndCounts() {
-    return lead.shard().supports(Feature.SEEDS_AND_GROUPS);
+    ofCalls.add(outcome.setSeed(Seeds.of(call)).build());
   }
 
   private int size() {

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.delivery;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.maintenance.Rest;
@@ -308,7 +307,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   private long read() {
     if (isReading || ended.isFull()) {
       return Long.MAX_VALUE;
-    } else if (nowMillis < noReadBeforeMillis || !shard.supports(Feature.ROWS)) {
+    } else if (nowMillis < noReadBeforeMillis) {
       return nowMillis + PAUSES.first().toMillis();
     }
     long next = Long.MAX_VALUE;
@@ -374,18 +373,12 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   }
 
   private Attempts.Manner mannerOf(ReceiverQueue queue, Item item, Turns.Turn turn) {
-    if (!hostsKnowManners()) {
-      return Attempts.Manner.PLAIN;
-    } else if (item.isStashed) {
+    if (item.isStashed) {
       return item.delivery.getFailures() <= 1 || holdsOthersUp(queue, turn)
           ? Attempts.Manner.WAIT_BRIEFLY
           : Attempts.Manner.WAIT_LONG;
     }
     return item.isUntried ? Attempts.Manner.FIRST : Attempts.Manner.PLAIN;
-  }
-
-  private boolean hostsKnowManners() {
-    return shard.supports(Feature.STASHED_DELIVERIES);
   }
 
   private boolean holdsOthersUp(ReceiverQueue queue, Turns.Turn turn) {
@@ -431,7 +424,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     }
     setup.log().attemptFailed(item.delivery, result.why());
     boolean isStashed = end == Attempts.End.STASHED;
-    boolean isBusy = end == Attempts.End.UNANSWERED || (isStashed && hostsKnowManners());
+    boolean isBusy = end == Attempts.End.UNANSWERED || isStashed;
     long pause = isBusy ? 0 : PAUSES.pause(item.delivery.getFailures()).toMillis();
     DueQueues timers = queues.of(DueKind.TIMERS);
     boolean leavesOrder =

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.hosting;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Item;
@@ -73,7 +72,7 @@ final class RememberedEntities {
             .setRemember(
                 Remember.newBuilder()
                     .setType(type)
-                    .setTerm(shard.supports(Feature.FENCES) ? term : 0)
+                    .setTerm(term)
                     .addAllEntityIds(entityIds)
                     .setForget(isForgotten))
             .build();
@@ -86,9 +85,7 @@ final class RememberedEntities {
 
   /** Returns the first entities, once the shard lets no earlier leader forget any. */
   CompletionStage<Ids> readFirst() {
-    return shard.supports(Feature.FENCES)
-        ? change(List.of(), false).thenCompose(done -> readAfter(""))
-        : readAfter("");
+    return change(List.of(), false).thenCompose(_ -> readAfter(""));
   }
 
   /** Returns the entities after {@code after}, as many as fit into a message. */

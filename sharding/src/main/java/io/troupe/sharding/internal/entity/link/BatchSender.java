@@ -35,22 +35,16 @@ final class BatchSender {
 
   /**
    * Batches go through Artery until this number is acknowledged, or Artery is silent. What is on
-   * its way there and cannot be repeated has then arrived: forgotten batches, and single messages
-   * from before level 2.
+   * its way there and cannot be repeated has then arrived: the forgotten batches.
    */
   private long directAfter;
 
-  /**
-   * @param followsSingleMessages whether such messages may be on their way to the node
-   */
   BatchSender(
       Supplier<Optional<Connection>> connections,
       Consumer<RegionBatch> artery,
       int batchBytes,
       int queueBytes,
-      int minMessages,
-      boolean followsSingleMessages) {
-    this.directAfter = followsSingleMessages ? 1 : 0;
+      int minMessages) {
     this.batchBytes = batchBytes;
     this.connections = connections;
     this.artery = artery;

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -49,8 +48,6 @@ public final class Link {
    * @param minMessages for which a queue has room however large they are
    * @param open takes a batch that has arrived; may block
    * @param dropped takes a batch that has arrived and is not opened; must not block
-   * @param hasSentSingly whether this node has sent messages without batches for want of level 2,
-   *     or may still do so
    */
   public record Setup(
       NodeId self,
@@ -62,8 +59,7 @@ public final class Link {
       int queueBytes,
       int minMessages,
       Consumer<RegionBatch> open,
-      Consumer<RegionBatch> dropped,
-      BooleanSupplier hasSentSingly) {}
+      Consumer<RegionBatch> dropped) {}
 
   private final Setup setup;
   private final Consumer<Object> artery;
@@ -93,8 +89,7 @@ public final class Link {
             batch -> artery.accept(new Batch(batch)),
             setup.batchBytes(),
             setup.queueBytes(),
-            setup.minMessages(),
-            setup.hasSentSingly().getAsBoolean());
+            setup.minMessages());
     this.inbox = new Inbox(setup.queueBytes(), setup.minMessages(), setup.executor(), setup.open());
   }
 

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.entity.views.TypeViews;
@@ -49,8 +48,7 @@ final class CommandWrite implements WithRows.Source {
     this.seeds =
         new WriteSeeds(
             host.type().plugins().run(),
-            envelope == null ? ByteString.EMPTY : envelope.ticket.keyed.keying().getSeed(),
-            host.shard().supports(Feature.SORTED_EFFECTS));
+            envelope == null ? ByteString.EMPTY : envelope.ticket.keyed.keying().getSeed());
     this.persists = effect.kind() != CommandEffect.Kind.NONE;
     this.deletes = effect.kind() == CommandEffect.Kind.DELETE;
     ActorRef asker = asker();
@@ -87,18 +85,12 @@ final class CommandWrite implements WithRows.Source {
   }
 
   private Call.Builder newCall(DurableCall<?, ?> call, Object request) {
-    Call.Builder made = host.type().newCall(call, request).setKey(seeds.keyOfCall(call.name()));
-    return hasSeedsAndGroups() ? made : made.clearGroup();
-  }
-
-  /** The sender of a seed knows that all nodes understand it, maybe before this node does. */
-  private boolean hasSeedsAndGroups() {
-    return seeds.hasCause() || host.shard().supports(Feature.SEEDS_AND_GROUPS);
+    return host.type().newCall(call, request).setKey(seeds.keyOfCall(call.name()));
   }
 
   /** Completes the rows, with the state after the command. */
   void finish(@Nullable Object state) {
-    if (persists && host.shard().supports(Feature.VIEWS)) { // until then, no shard keeps a view
+    if (persists) {
       TypeViews type = host.type().views();
       for (View<?> view : type.views()) {
         type.rowsOf(view, entityId, deletes ? null : state, host.shard().link()::isLeftOut)
@@ -112,15 +104,13 @@ final class CommandWrite implements WithRows.Source {
               .setFingerprint(keying.getFingerprint())
               .setHasPersisted(persists)
               .setExpires(builder.getTime() + host.type().retentionOf(keying.getKey()).toMillis());
-      if (keying.hasDigest() && host.shard().supports(Feature.COMMAND_DIGESTS)) {
+      if (keying.hasDigest()) {
         receipt.setDigest(keying.getDigest());
       }
       makeReply(state).flatMap(host.type()::serializeReply).ifPresent(receipt::setReply);
       envelope.ticket.addKeyTo(builder.setReceipt(receipt));
     }
-    if (hasSeedsAndGroups()) {
-      seeds.addTo(builder);
-    }
+    seeds.addTo(builder);
     rows = builder.build();
   }
 

@@ -41,10 +41,7 @@ public record OnceHost(OnceType type, Shard shard, long term, Tickets tickets) {
     List<ToHost> unknown = tickets.toLookUp(messages);
     return unknown.isEmpty()
         ? CompletableFuture.completedStage(Done.getInstance())
-        : shard
-            .awaitRows()
-            .thenCompose(reached -> type.plugins().claimType(shard, type.name(), term))
-            .thenCompose(claimed -> read(unknown));
+        : type.plugins().claimType(shard, type.name(), term).thenCompose(claimed -> read(unknown));
   }
 
   private CompletionStage<Done> read(List<ToHost> unknown) {

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.entity.once;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.internal.common.FindingCode;
@@ -80,11 +79,7 @@ public final class OnceType {
     this.codec = new PayloadCodec(system.classicSystem());
     this.views =
         new TypeViews(
-            declared.typeKey().name(),
-            declared.views(),
-            declared.rows(),
-            codec::serialize,
-            () -> ReplicaHost.get(system).compatibility().level());
+            declared.typeKey().name(), declared.views(), declared.rows(), codec::serialize);
     this.keyRetention = keyRetention;
     RowNames.persistenceId(name(), "id");
     StoreContract.DURABLE_EFFECTS.require(system.classicSystem());

@@ -35,15 +35,14 @@ final class WriteSeeds {
 
   /**
    * @param cause the seed of the command; empty if that has come from outside
-   * @param sortsNewChains whether all nodes know the seeds whose effects are sorted
    */
-  WriteSeeds(NodeRun run, ByteString cause, boolean sortsNewChains) {
+  WriteSeeds(NodeRun run, ByteString cause) {
     this.run = run;
     this.cause = cause;
-    this.isSorted = cause.isEmpty() ? sortsNewChains : Seeds.isSorted(cause);
+    this.isSorted = cause.isEmpty() || Seeds.isSorted(cause);
   }
 
-  boolean hasCause() {
+  private boolean hasCause() {
     return !cause.isEmpty();
   }
 
@@ -113,6 +112,6 @@ final class WriteSeeds {
   private ByteString next(Map<String, Integer> counts, String kind) {
     return hasCause()
         ? Seeds.derive(cause, kind, counts.merge(kind, 1, Integer::sum))
-        : Seeds.fresh(run, isSorted);
+        : Seeds.fresh(run);
   }
 }

@@ -1,20 +1,16 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.actors.Leadership;
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 public final class Routes {
   /** The time between two checks that the leader to which messages go still leads. */
   private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(1);
-
-  /** A command with a key waits so long for its level, which a new cluster raises by itself. */
-  private static final Duration LEVEL_TIMEOUT = Duration.ofSeconds(5);
 
   /** The route to one shard, and the search for its leader. */
   private static final class Destination {
@@ -42,32 +35,24 @@ public final class Routes {
 
   private final Route.Setup setup;
   private final Backlog backlog;
-  private final IntSupplier level;
   private final Consumer<Shard> seek;
   private final Map<Integer, Destination> destinations = new HashMap<>();
 
   /** Messages that have come before the shard table. */
   private final HeldMessages early;
 
-  /** An older node would give its entity a command without the key. */
-  private final HeldMessages belowLevel;
-
-  private long belowLevelSinceNanos;
   private @Nullable Shards shards;
 
   /**
    * Makes the routes of a region that does not know the shards yet.
    *
-   * @param level the level of compatibility
    * @param seek asks a shard for its leader, and has {@link #onLeaderSought} called afterwards
    */
-  public Routes(Route.Setup setup, IntSupplier level, Consumer<Shard> seek) {
+  public Routes(Route.Setup setup, Consumer<Shard> seek) {
     this.setup = setup;
     this.backlog = setup.backlog();
-    this.level = level;
     this.seek = seek;
     this.early = new HeldMessages(backlog);
-    this.belowLevel = new HeldMessages(backlog);
   }
 
   public void onShardsKnown(Shards known) {
@@ -79,12 +64,6 @@ public final class Routes {
   public void send(EntityMessage message) {
     if (shards == null) {
       early.add(message);
-    } else if (message.content() instanceof Keyed
-        && (!belowLevel.isEmpty() || !Feature.ROWS.isIn(level.getAsInt()))) {
-      if (belowLevel.isEmpty()) {
-        belowLevelSinceNanos = backlog.nowNanos();
-      }
-      belowLevel.add(message);
     } else {
       int shard = shards.numberOf(setup.type() + "|" + message.entityId());
       Destination destination = destination(shard);
@@ -159,33 +138,18 @@ public final class Routes {
   /** Returns whether messages are held, or a route waits for the node of its last host. */
   public boolean isBusy() {
     return !early.isEmpty()
-        || !belowLevel.isEmpty()
         || destinations.values().stream().anyMatch(destination -> destination.route.isBusy());
   }
 
   /** Tries again to send what is held. Call it at intervals while the routes are busy. */
   public void retry() {
     early.expire("no shard table was found");
-    if (!belowLevel.isEmpty()) {
-      retryBelowLevel();
-    }
     destinations.forEach((shard, destination) -> {
       if (destination.route.isBusy()) {
         destination.route.retry();
         seekLeader(shard, destination);
       }
     });
-  }
-
-  private void retryBelowLevel() {
-    if (Feature.ROWS.isIn(level.getAsInt())) {
-      List<EntityMessage> waiting = new ArrayList<>();
-      belowLevel.drainTo(Integer.MAX_VALUE, waiting::add);
-      waiting.forEach(this::send);
-    } else if (backlog.nowNanos() - belowLevelSinceNanos > LEVEL_TIMEOUT.toNanos()) {
-      String why = Feature.ROWS.refusal("keys need");
-      belowLevel.drainTo(Integer.MAX_VALUE, message -> backlog.refuse(message, why));
-    }
   }
 
   /** Keeps the routes busy until the messages that they have sent have arrived or come back. */

@@ -8,7 +8,7 @@ import io.troupe.sharding.internal.proto.views.Listing;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Counts the rows of one part, step by step. Below level 5, a shard lists them. */
+/** Counts the rows of one part, step by step. */
 final class CountedRows {
   private ViewKeys.Range rest;
   private long count;
@@ -30,7 +30,7 @@ final class CountedRows {
   }
 
   private boolean add(Listing listing) {
-    count += (long) listing.getCount() + listing.getRowsCount();
+    count += listing.getCount();
     rest = new ViewKeys.Range(ViewKeys.after(listing.getCompleteTo()), rest.until());
     return listing.hasCompleteTo();
   }

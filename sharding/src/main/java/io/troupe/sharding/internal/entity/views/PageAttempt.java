@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.views;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.ViewKeys;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -27,8 +26,7 @@ final class PageAttempt {
 
   /** Makes a result from the parts of a view, of which each is one type in one shard. */
   private record Reading<T>(
-      Function<Shard, ReadView.Builder> query,
-      Function<List<MergedPage.Part>, CompletionStage<T>> result) {}
+      ReadView query, Function<List<MergedPage.Part>, CompletionStage<T>> result) {}
 
   private PageAttempt() {}
 
@@ -40,7 +38,7 @@ final class PageAttempt {
         view,
         types,
         new Reading<>(
-            shard -> ReadView.newBuilder().setIsDescending(request.isDescending()),
+            ReadView.newBuilder().setIsDescending(request.isDescending()).build(),
             parts -> MergedPage.read(parts, request, steps)));
   }
 
@@ -56,7 +54,7 @@ final class PageAttempt {
         view,
         types,
         new Reading<>(
-            shard -> ReadView.newBuilder().setOnlyCounts(shard.supports(Feature.VIEW_COUNTS)),
+            ReadView.newBuilder().setOnlyCounts(true).build(),
             parts -> CountedRows.sum(parts, range, steps)));
   }
 
@@ -67,12 +65,7 @@ final class PageAttempt {
     for (Shard shard : shards) {
       for (String type : types) {
         ReadView.Builder which =
-            reading
-                .query()
-                .apply(shard)
-                .setType(type)
-                .setView(view)
-                .setWantsOtherTypes(shard.supports(Feature.VIEW_TYPES));
+            reading.query().toBuilder().setType(type).setView(view).setWantsOtherTypes(true);
         parts.add(attempt.partOf(shard, which.build()));
       }
     }

@@ -35,19 +35,15 @@ record RecoveredRows(
     Executor usersCode) {
 
   /**
-   * Returns a marked entity's rows in all views of its type. A failure is part of the result.
-   *
-   * @param namesLongIds whether an id that is too long is left out. Else it gets no rows, as the
-   *     shard could neither name it nor leave it out; {@code KeepViews.checks_ids} finds it later
+   * Returns a marked entity's rows in all views of its type. A failure is part of the result. An id
+   * that is too long is left out.
    */
-  CompletionStage<RowsOfEntity> of(KeyedValue marked, boolean namesLongIds) {
+  CompletionStage<RowsOfEntity> of(KeyedValue marked) {
     String entityId = marked.getKey().toStringUtf8();
     String id = views.type() + "|" + entityId;
     RowsOfEntity.Builder entity = RowsOfEntity.newBuilder().setPersistenceId(id);
     if (ByteString.copyFromUtf8(id).size() > RowLimits.MAX_NAME_BYTES) {
-      views
-          .names()
-          .forEach(name -> entity.addViewsBuilder().setView(name).setIsLeftOut(namesLongIds));
+      views.names().forEach(name -> entity.addViewsBuilder().setView(name).setIsLeftOut(true));
       return CompletableFuture.completedStage(entity.build());
     }
     return limit

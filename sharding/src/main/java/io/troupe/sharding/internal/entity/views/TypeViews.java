@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.views;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
@@ -16,22 +15,18 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.ByteString;
 
 /**
  * The views of one type of entity. Makes an entity's rows as they are stored, within their limits.
  * Runs users' code. Thread-safe.
- *
- * @param level of compatibility, on this node
  */
 public record TypeViews(
     String type,
     List<View<?>> views,
     BiFunction<View<?>, Object, Map<ViewKey, ?>> rowsOfState,
-    Function<Object, Serialized> serializer,
-    IntSupplier level) {
+    Function<Object, Serialized> serializer) {
 
   /** Returns the names that the views have in the shards. */
   List<String> names() {
@@ -101,24 +96,9 @@ public record TypeViews(
             "the rows of one entity take more than %d bytes: put fewer or smaller ones, and ask the entity for the rest"
                 .formatted(ViewLimits.MAX_BYTES_OF_ENTITY));
       }
-      requireFitsLevel(value);
       rows.addRows(KeyedValue.newBuilder().setKey(key).setValue(value));
     }
     return rows.build();
-  }
-
-  /** Below the level of rows, a write waits for the level to rise, as in a new store. */
-  private void requireFitsLevel(Serialized value) {
-    if (value.getSerializedSize() > ViewLimits.MAX_VALUE_BYTES_BELOW_LEVEL
-        && Feature.VIEWS.isIn(level.getAsInt())
-        && !Feature.LARGE_VIEW_VALUES.isIn(level.getAsInt())) {
-      throw new IllegalArgumentException(
-          "the value of a row takes %d bytes, and at most %d are stored below compatibility level %d: put less into it, or finish the upgrade"
-              .formatted(
-                  value.getSerializedSize(),
-                  ViewLimits.MAX_VALUE_BYTES_BELOW_LEVEL,
-                  Feature.LARGE_VIEW_VALUES.level()));
-    }
   }
 
   private Serialized serialize(Object value) {

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.common.Backoff;
@@ -54,8 +53,6 @@ final class ViewBuilder implements LeaderWork.Duty {
 
   /** The time between two attempts for the entities that are left out. */
   private static final Duration RETRY_LEFT_OUT = Duration.ofMinutes(1);
-
-  private static final Duration LEVEL_CHECK_INTERVAL = Duration.ofSeconds(5);
 
   /** A node may take so long between the starts of two types of a view. */
   private static final Duration BETWEEN_TYPES = Duration.ofSeconds(30);
@@ -123,7 +120,6 @@ final class ViewBuilder implements LeaderWork.Duty {
   private final Map<Integer, Long> lastReadNanos = new HashMap<>();
 
   private int knownTypes;
-  private boolean knowsAllIds;
   private int turn;
   private int failedSteps;
   private boolean isStepping;
@@ -152,21 +148,12 @@ final class ViewBuilder implements LeaderWork.Duty {
     }
     long waitNanos =
         dueNanos.isPresent() ? dueNanos.getAsLong() - setup.steps().nowNanos() : Long.MAX_VALUE;
-    boolean hasNews =
-        mayHaveWork
-            || knownTypes != setup.types().size()
-            || (knownTypes > 0 && knowsAllIds != isAtLevelOfAllIds());
+    boolean hasNews = mayHaveWork || knownTypes != setup.types().size();
     if (waitNanos <= 0 || (failedSteps == 0 && hasNews)) {
       beginStep();
-    } else if (knownTypes > 0 && !knowsAllIds) {
-      lead.wakeWithin(Math.min(waitNanos, LEVEL_CHECK_INTERVAL.toNanos()));
     } else if (dueNanos.isPresent()) {
       lead.wakeWithin(waitNanos);
     }
-  }
-
-  private boolean isAtLevelOfAllIds() {
-    return shard.supports(Feature.VIEWS_OF_ALL_IDS);
   }
 
   private static boolean hasOnlyLeftOut(KeptView view) {
@@ -179,10 +166,7 @@ final class ViewBuilder implements LeaderWork.Duty {
     knownTypes = setup.types().size();
     dueNanos = OptionalLong.empty();
     lead.whenDone(
-        shard
-            .awaitViews()
-            .thenCompose(level -> ViewReads.keptBy(shard))
-            .thenComposeAsync(this::step, lead),
+        ViewReads.keptBy(shard).thenComposeAsync(this::step, lead),
         hasWorked -> {
           isStepping = false;
           failedSteps = 0;
@@ -211,7 +195,6 @@ final class ViewBuilder implements LeaderWork.Duty {
    */
   private CompletionStage<Boolean> step(KeptViews kept) {
     long now = setup.steps().nowNanos();
-    knowsAllIds = isAtLevelOfAllIds();
     setup.findings().note(shard.number(), kept);
     List<Supplier<CompletionStage<?>>> work = new ArrayList<>();
     long sleepNanos = Long.MAX_VALUE;
@@ -222,8 +205,8 @@ final class ViewBuilder implements LeaderWork.Duty {
             KeepViews.newBuilder()
                 .setType(type.views().type())
                 .addAllViews(unlisted)
-                .setChecksIds(knowsAllIds)
-                .setLeavesOutLongIds(shard.supports(Feature.LONG_IDS_LEFT_OUT));
+                .setChecksIds(true)
+                .setLeavesOutLongIds(true);
         work.add(() -> write(Command.newBuilder().setKeepViews(keep)));
       }
     }
@@ -270,8 +253,8 @@ final class ViewBuilder implements LeaderWork.Duty {
           && !view.getIsDropped()
           && !view.getIsWithdrawn()
           && !view.hasNextId()
-          && (view.getIsChecked() || !knowsAllIds)
-          && (view.getLeavesOutLongIds() || !shard.supports(Feature.LONG_IDS_LEFT_OUT))) {
+          && view.getIsChecked()
+          && view.getLeavesOutLongIds()) {
         names.remove(view.getName());
       }
     }
@@ -280,8 +263,7 @@ final class ViewBuilder implements LeaderWork.Duty {
 
   /** Returns whether readers are told of a type, although this node has the view without it. */
   private boolean goesOnWithoutType(KeptView view) {
-    return shard.supports(Feature.VIEW_TYPES)
-        && !view.getIsDropped()
+    return !view.getIsDropped()
         && !view.getIsWithdrawn()
         && setup.types().values().stream()
             .anyMatch(other -> other.views().names().contains(view.getName()));
@@ -343,7 +325,6 @@ final class ViewBuilder implements LeaderWork.Duty {
 
   private CompletionStage<?> rebuild(KeptView view, RecoveredRows type, Pass pass) {
     ByteString from = pass.from;
-    boolean namesLongIds = knowsAllIds;
     Supplier<CompletionStage<Listing>> marks =
         () -> ViewReads.marked(shard, view, from, ENTITIES_IN_STEP);
     return marks
@@ -353,7 +334,7 @@ final class ViewBuilder implements LeaderWork.Duty {
               List<CompletableFuture<RowsOfEntity>> rows =
                   marked.getRowsList().stream()
                       .filter(entity -> !entity.getIsLeftOut() || hasOnlyLeftOut(view))
-                      .map(entity -> type.of(entity, namesLongIds).toCompletableFuture())
+                      .map(entity -> type.of(entity).toCompletableFuture())
                       .toList();
               return CompletableFuture.allOf(rows.toArray(CompletableFuture<?>[]::new))
                   .thenApply(all -> rows.stream().map(CompletableFuture::join).toList())
@@ -389,8 +370,8 @@ final class ViewBuilder implements LeaderWork.Duty {
     RebuildRows.Builder rows =
         RebuildRows.newBuilder()
             .setLastMark(lastMark)
-            .setNamesLongIds(isAtLevelOfAllIds())
-            .setKeepsLeftOut(shard.supports(Feature.LASTING_DECISIONS))
+            .setNamesLongIds(true)
+            .setKeepsLeftOut(true)
             .addAllEntities(entities.subList(0, count));
     return write(Command.newBuilder().setRebuildRows(rows))
         .thenCompose(done -> store(rest, lastMark));

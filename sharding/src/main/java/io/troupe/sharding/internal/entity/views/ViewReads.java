@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.views;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.EntityPage;
@@ -120,11 +119,10 @@ public final class ViewReads {
   private CompletionStage<List<Shard>> shards() {
     return access
         .open()
-        .thenCompose(open -> open.all().get(0).awaitViews().thenApply(level -> open.all()))
-        .thenApply(all ->
+        .thenApply(open ->
             silentShards.isEmpty()
-                ? all
-                : all.stream().filter(it -> !silentShards.contains(it.number())).toList());
+                ? open.all()
+                : open.all().stream().filter(it -> !silentShards.contains(it.number())).toList());
   }
 
   /** Reads a page of a view, from the given types and from all others that the shards name. */
@@ -186,10 +184,7 @@ public final class ViewReads {
     return entities(type, "", /* onlyMended= */ false, limit, after);
   }
 
-  /**
-   * Does the same for the ids with a prefix, and if need be only for mended entities, which needs
-   * level 5.
-   */
+  /** Does the same for the ids with a prefix, and if need be only for mended entities. */
   public CompletionStage<EntityPage> entities(
       String type, String prefix, boolean onlyMended, int limit, Optional<String> after) {
     return list(
@@ -203,7 +198,7 @@ public final class ViewReads {
         after);
   }
 
-  /** Does the same for whole persistence ids, without Troupe's own. Needs level 7. */
+  /** Does the same for whole persistence ids, without Troupe's own. */
   public CompletionStage<EntityPage> persistenceIds(
       String prefix, int limit, Optional<String> after) {
     return list(
@@ -214,7 +209,7 @@ public final class ViewReads {
         after);
   }
 
-  /** Returns the types that the shards find among their persistence ids. Needs level 7. */
+  /** Returns the types that the shards find among their persistence ids. */
   public CompletionStage<List<String>> types() {
     ReadEntities which = ReadEntities.newBuilder().setOnlyTypes(true).build();
     return shards()
@@ -335,9 +330,7 @@ public final class ViewReads {
     return shards()
         .thenCompose(shards -> {
           Set<String> all = new TreeSet<>(types);
-          if (shards.get(0).supports(Feature.VIEW_TYPES)) {
-            all.addAll(ViewState.typesByView(kept).getOrDefault(view, Set.of()));
-          }
+          all.addAll(ViewState.typesByView(kept).getOrDefault(view, Set.of()));
           ViewState state = ViewState.of(kept, view, all);
           // Only a read shows whether the shards that lack a type have entities of it.
           return state.isListed() || state.done() < state.total()

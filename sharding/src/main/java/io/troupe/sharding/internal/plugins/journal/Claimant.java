@@ -1,8 +1,6 @@
 package io.troupe.sharding.internal.plugins.journal;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.shard.client.HostTerm;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.Guests;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.util.Optional;
@@ -33,15 +31,13 @@ public record Claimant(Optional<HostTerm> host, String entity, boolean isDescend
   }
 
   /** Returns whether the shard may make it a guest of an id. */
-  boolean mayBeGuest(String persistenceId, Shard shard) {
-    return shard.supports(Feature.NAMED_CLAIMANTS) && !entity.equals(persistenceId);
+  boolean mayBeGuest(String persistenceId) {
+    return !entity.equals(persistenceId);
   }
 
   /** Returns {@code Claim.actor}. */
-  long inClaim(String persistenceId, Shard shard) {
-    if (!shard.supports(Feature.NAMED_CLAIMANTS)) {
-      return 0;
-    } else if (entity.isEmpty()) {
+  long inClaim(String persistenceId) {
+    if (entity.isEmpty()) {
       return Guests.NO_ENTITY;
     }
     return entity.equals(persistenceId)
@@ -50,7 +46,7 @@ public record Claimant(Optional<HostTerm> host, String entity, boolean isDescend
   }
 
   /** Returns {@code Append.actor}. */
-  long inChange(String persistenceId, Shard shard) {
-    return !isDescendant && entity.equals(persistenceId) ? 0 : inClaim(persistenceId, shard);
+  long inChange(String persistenceId) {
+    return !isDescendant && entity.equals(persistenceId) ? 0 : inClaim(persistenceId);
   }
 }

@@ -122,7 +122,7 @@ final class Claims {
 
   private CompletionStage<Taken> take(
       Shard shard, String id, Claimant actor, BooleanSupplier isAbandoned) {
-    if (actor.mayBeGuest(id, shard) || !types.covers(shard, id, actor.host())) {
+    if (actor.mayBeGuest(id) || !types.covers(shard, id, actor.host())) {
       return claim(shard, id, actor, isAbandoned);
     }
     HostTerm host = actor.host().orElseThrow();
@@ -149,14 +149,13 @@ final class Claims {
     Fence fence = Fence.of(actor.host(), shard);
     int ended = endedWrites.get(counterOf(persistenceId));
     long number = plugins.run().newRequest();
-    long named = actor.inClaim(persistenceId, shard);
     Claim.Builder claim =
         Claim.newBuilder()
             .setPersistenceId(persistenceId)
             .setClaim(number)
             .setRun(plugins.run().id())
-            .setActor(named)
-            .setIsDescendant(named != 0 && actor.isDescendant())
+            .setActor(actor.inClaim(persistenceId))
+            .setIsDescendant(actor.isDescendant())
             .setTerm(fence.term())
             .setTermShard(fence.termShard());
     return shard

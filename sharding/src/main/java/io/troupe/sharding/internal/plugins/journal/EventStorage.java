@@ -150,9 +150,7 @@ public final class EventStorage {
             id,
             () ->
                 plugins.write(
-                    id,
-                    actor,
-                    number -> Command.newBuilder().setDeleteEvents(delete.setActor(number))));
+                    id, Command.newBuilder().setDeleteEvents(delete.setActor(actor.inChange(id)))));
     return plugins.claims().noteDeletion(id, deleted);
   }
 

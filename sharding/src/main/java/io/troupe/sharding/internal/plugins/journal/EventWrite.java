@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.plugins.journal;
 
-import io.troupe.actors.spi.Feature;
-import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
@@ -37,7 +35,6 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
   private List<Append.Builder> commands = List.of();
   private List<Optional<Exception>> rejections = List.of();
   private WithRows.@Nullable Source rowSource;
-  private boolean hasRows;
   private @Nullable Shard shard;
   private int sent;
 
@@ -88,7 +85,6 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       }
       if (rowSource != null && !commands.isEmpty()) {
         rowSource.begin().ifPresent(commands.get(0)::setRows);
-        hasRows = commands.get(0).hasRows();
       }
     } catch (Throwable thrown) { // whatever a serializer throws, the next write must get its turn
       onFailure(thrown);
@@ -110,24 +106,10 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       }
       shard = shards.of(persistenceId());
     }
-    if (hasRows && !shard.stores(commands.get(0).getRows())) {
-      shard
-          .awaitLevelOf(commands.get(0).getRows())
-          .whenComplete((reached, failure) -> afterLevel(failure));
-      return;
-    }
-    Append.Builder next = commands.get(sent++).setActor(actor.inChange(persistenceId(), shard));
+    Append.Builder next = commands.get(sent++).setActor(actor.inChange(persistenceId()));
     // Any later write of an erased actor is refused for its number.
-    next.setNeedsClaim(next.getAfter() == 0 && shard.supports(Feature.CLAIMED_FIRST_WRITES));
+    next.setNeedsClaim(next.getAfter() == 0);
     shard.write(Command.newBuilder().setAppend(next).build(), this);
-  }
-
-  private void afterLevel(@Nullable Throwable failure) {
-    if (failure == null) {
-      sendNext();
-    } else {
-      end(Stages.causeOf(failure));
-    }
   }
 
   @Override

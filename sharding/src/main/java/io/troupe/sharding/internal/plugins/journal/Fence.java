@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.plugins.journal;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.Optional;
@@ -15,17 +14,11 @@ import java.util.Optional;
 record Fence(long term, int termShard) {
   private static final Fence NONE = new Fence(0, 0);
 
-  /** At level 1 a shard would compare the terms of other shards with its own. */
   static Fence of(Optional<HostTerm> entity, Shard ofPersistenceId) {
     if (entity.isEmpty()) {
       return NONE;
     }
     HostTerm host = entity.get();
-    if (host.shard() == ofPersistenceId.number()) {
-      return new Fence(host.term(), 0);
-    }
-    return ofPersistenceId.supports(Feature.FENCES)
-        ? new Fence(host.term(), host.shard() + 1)
-        : NONE;
+    return new Fence(host.term(), host.shard() == ofPersistenceId.number() ? 0 : host.shard() + 1);
   }
 }

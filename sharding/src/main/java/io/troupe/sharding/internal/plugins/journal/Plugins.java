@@ -8,12 +8,10 @@ import io.troupe.sharding.internal.common.RepeatedFailures;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.WriteRows;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
-import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -170,15 +167,6 @@ public final class Plugins implements Extension {
     return shardOf(persistenceId).thenCompose(shard -> shard.write(built)).thenApply(Results::done);
   }
 
-  /** Does the same for a command that is made from its {@code actor}. */
-  CompletionStage<Done> write(
-      String persistenceId, Claimant actor, LongFunction<Command.Builder> command) {
-    return shardOf(persistenceId)
-        .thenCompose(
-            shard -> shard.write(command.apply(actor.inChange(persistenceId, shard)).build()))
-        .thenApply(Results::done);
-  }
-
   /**
    * Completes when earlier leaders can write no more for entities of a type, if that can be had.
    */
@@ -190,17 +178,10 @@ public final class Plugins implements Extension {
   public void writeRows(Shard shard, WriteRows.Builder write, WithRows.Source source) {
     Command command =
         Command.newBuilder().setWriteRows(write.setRows(source.begin().orElseThrow())).build();
-    writeWithRows(shard, command, command.getWriteRows().getRows())
+    shard
+        .write(command)
+        .thenApply(Results::done)
         .whenCompleteAsync((done, failure) -> source.end(failure), executor);
-  }
-
-  /** Has a command carried out once shards store its rows. Fails if the shard refuses it. */
-  static CompletionStage<Done> writeWithRows(Shard shard, Command command, Rows rows) {
-    CompletionStage<Reply> reply =
-        shard.stores(rows)
-            ? shard.write(command)
-            : shard.awaitLevelOf(rows).thenCompose(reached -> shard.write(command));
-    return reply.thenApply(Results::done);
   }
 
   /** Makes a change of a durable state, and measures it as one event if anybody listens. */

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import com.typesafe.config.Config;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
@@ -128,7 +127,7 @@ public final class SnapshotStorage {
         () -> {
           SaveSnapshot.Builder save = saving(metadata, state);
           return plugins.write(
-              id, actor, number -> Command.newBuilder().setSaveSnapshot(save.setActor(number)));
+              id, Command.newBuilder().setSaveSnapshot(save.setActor(actor.inChange(id))));
         });
   }
 
@@ -163,22 +162,12 @@ public final class SnapshotStorage {
         DeleteSnapshots.newBuilder()
             .setPersistenceId(id)
             .setCriteria(encoded(criteria))
-            .setRun(plugins.run().id());
+            .setRun(plugins.run().id())
+            .setActor(actor.inChange(id))
+            .setKeepsMend(true);
     CompletionStage<Done> deleted =
         pending.nowOrAfter(
-            id,
-            () ->
-                plugins
-                    .shardOf(id)
-                    .thenCompose(shard ->
-                        shard.write(
-                            Command.newBuilder()
-                                .setDeleteSnapshots(
-                                    delete
-                                        .setActor(actor.inChange(id, shard))
-                                        .setKeepsMend(shard.supports(Feature.MEND_HOLDS)))
-                                .build()))
-                    .thenApply(Results::done));
+            id, () -> plugins.write(id, Command.newBuilder().setDeleteSnapshots(delete)));
     return plugins.claims().noteDeletion(id, deleted);
   }
 

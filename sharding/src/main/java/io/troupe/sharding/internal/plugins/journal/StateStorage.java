@@ -192,8 +192,6 @@ public final class StateStorage {
     Fence fence = Fence.of(entity, shard);
     change.setTerm(fence.term()).setTermShard(fence.termShard());
     Command command = Command.newBuilder().setChangeState(change).build();
-    return change.hasRows()
-        ? Plugins.writeWithRows(shard, command, change.getRows())
-        : shard.write(command).thenApply(Results::done);
+    return shard.write(command).thenApply(Results::done);
   }
 }

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.plugins.journal;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.proto.store.ClaimType;
@@ -60,7 +59,6 @@ final class TypeClaims {
   boolean covers(Shard shard, String persistenceId, Optional<HostTerm> entity) {
     return entity.isPresent()
         && entity.get().shard() == shard.number()
-        && shard.supports(Feature.FENCES)
         && access.hosted().termOf(persistenceId).equals(entity);
   }
 

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.projection.Feed;
 import io.troupe.sharding.internal.proto.projection.Position;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.Slices;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -95,7 +96,7 @@ public record Backlog(
               .setMax(feed.getMaxSlice()));
     }
     return shard
-        .read(shard.pageOf(which, limit))
+        .read(Query.newBuilder().setByOffset(which.setLimit(limit)).build())
         .thenCompose(page -> {
           List<Item> items =
               page.getItemsList().stream().filter(it -> waits(position, it)).toList();

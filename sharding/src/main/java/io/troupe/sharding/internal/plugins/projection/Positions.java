@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.plugins.projection;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.OwnStates;
@@ -114,12 +113,12 @@ public record Positions(ProjectionStates states, Steps steps) {
   }
 
   /**
-   * Returns the positions in some shards that are not retired, by name and key.
+   * Returns the positions that are not retired, by name and key.
    *
    * @param name of one projection; empty for all
    */
-  public CompletionStage<List<Read>> list(Optional<String> name, Predicate<Shard> which) {
-    return list(name, which, /* mayBeStale= */ false).thenApply(Positions::withoutRetired);
+  public CompletionStage<List<Read>> list(Optional<String> name) {
+    return list(name, _ -> true, /* mayBeStale= */ false).thenApply(Positions::withoutRetired);
   }
 
   /** Returns all positions of a projection, also the retired ones. */
@@ -130,10 +129,7 @@ public record Positions(ProjectionStates states, Steps steps) {
   /** Returns the positions in the shards that this node leads. It wakes no shard that has none. */
   public CompletionStage<List<Read>> listLed() {
     Optional<NodeId> self = Optional.of(states.run().self());
-    return list(
-            Optional.empty(),
-            shard -> shard.supports(Feature.PROJECTIONS) && shard.leader().equals(self),
-            /* mayBeStale= */ true)
+    return list(Optional.empty(), shard -> shard.leader().equals(self), /* mayBeStale= */ true)
         .thenApply(Positions::withoutRetired);
   }
 

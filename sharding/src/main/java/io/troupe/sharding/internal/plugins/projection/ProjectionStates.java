@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.plugins.projection;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.OwnStates;
@@ -83,11 +82,7 @@ public record ProjectionStates(ShardAccess access, NodeRun run) {
   private CompletionStage<Boolean> write(String id, long revision, ChangeState.Builder change) {
     return access
         .open()
-        .thenApply(shards -> shards.of(id))
-        .thenCompose(shard ->
-            shard
-                .await(Feature.PROJECTIONS, "the offsets of projections need")
-                .thenCompose(level -> shard.write(command(id, revision + 1, change))))
+        .thenCompose(shards -> shards.of(id).write(command(id, revision + 1, change)))
         .thenApply(reply -> !reply.hasRefused());
   }
 

@@ -83,8 +83,7 @@ public final class UnknownTypes implements Extension {
   private static CompletionStage<Boolean> hasEntity(Shard shard, String type) {
     ReadEntities.Builder first = ReadEntities.newBuilder().setType(type).setLimit(1);
     return shard
-        .awaitViews()
-        .thenCompose(level -> shard.readRows(Query.newBuilder().setEntities(first)))
+        .readRows(Query.newBuilder().setEntities(first))
         .thenApply(it -> it.getListing().getRowsCount() > 0 || it.getListing().hasCompleteTo());
   }
 

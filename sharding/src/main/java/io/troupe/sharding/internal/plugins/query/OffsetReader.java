@@ -56,7 +56,10 @@ final class OffsetReader {
     }
 
     private CompletionStage<Done> read() {
-      Query next = cursor.shard().pageOf(which.toBuilder().setAfter(cursor.completeTo()), limit);
+      Query next =
+          Query.newBuilder()
+              .setByOffset(which.toBuilder().setAfter(cursor.completeTo()).setLimit(limit))
+              .build();
 
       return pages
           .read(() -> cursor.read(next))

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.plugins.query;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.plugins.query.BatchSource.Batch;
@@ -123,18 +122,9 @@ final class ShardQueries {
             shards -> {
               int first =
                   afterId.map(id -> shards.numberOf(Names.require("persistence id", id))).orElse(0);
-              return BatchSource.after(
-                  () ->
-                      shards
-                          .all()
-                          .get(first)
-                          .await(Feature.ID_AND_STATE_QUERIES, "this query needs")
-                          .thenApply(level -> shards.all()),
-                  all ->
-                      Source.from(all.subList(first, all.size()))
-                          .flatMapConcat(shard ->
-                              ofShard.apply(
-                                  shard, shard.number() == first ? afterId : Optional.empty())));
+              return Source.from(shards.all().subList(first, shards.all().size()))
+                  .flatMapConcat(shard ->
+                      ofShard.apply(shard, shard.number() == first ? afterId : Optional.empty()));
             })
         .take(limit)
         .map(Item::getPersistenceId);

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.plugins.query;
 
 import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Envelopes;
 import io.troupe.sharding.internal.common.OwnStates;
@@ -30,7 +29,7 @@ import org.apache.pekko.persistence.query.UpdatedDurableState;
 import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
-/** The queries of durable states and their persistence ids, which need level 2. Thread-safe. */
+/** The queries of durable states and their persistence ids. Thread-safe. */
 public final class StateQueries {
   private static final Command INDEX_STATES =
       Command.newBuilder().setIndexStates(IndexStates.getDefaultInstance()).build();
@@ -76,12 +75,7 @@ public final class StateQueries {
   private static CompletionStage<Done> index(Shard shard) {
     CompletableFuture<Done> done = new CompletableFuture<>();
     // A caller may wait for the first step, which is the only one unless the store is old.
-    indexAfter(
-        shard
-            .await(Feature.ID_AND_STATE_QUERIES, "this query needs")
-            .thenCompose(level -> shard.write(INDEX_STATES)),
-        shard,
-        done);
+    indexAfter(shard.write(INDEX_STATES), shard, done);
     return done;
   }
 

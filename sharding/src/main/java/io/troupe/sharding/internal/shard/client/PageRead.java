@@ -73,14 +73,11 @@ public final class PageRead {
         });
   }
 
-  /** Replicas at level 1 send no checksum. */
   private static boolean isSame(Item one, Item other) {
     return one.getNumber() == other.getNumber()
         && one.getOffset() == other.getOffset()
         && one.getTotalBytes() == other.getTotalBytes()
-        && (one.getChecksum() == other.getChecksum()
-            || one.getChecksum() == 0
-            || other.getChecksum() == 0);
+        && one.getChecksum() == other.getChecksum();
   }
 
   private CompletionStage<Page> again(int attempt) {

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.shard.client;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.RemoteActors;
@@ -82,10 +81,7 @@ public final class PromiseRounds {
           passed.isPresent()
               ? Optional.of(new Promise(passed.getAsLong(), offset))
               : Optional.empty());
-    } else if (leader == null
-        || !isPathTrusted
-        || !shard.supports(Feature.LEADER_PROMISES)
-        || !host.isReachable(leader)) {
+    } else if (leader == null || !isPathTrusted || !host.isReachable(leader)) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     return roundWith(leader, offset)

@@ -13,7 +13,6 @@ import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;
-import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Erase;
@@ -94,10 +93,6 @@ public final class Shard {
           offsetClock,
           scheduler,
           executor);
-    }
-
-    boolean supports(Feature feature) {
-      return compatibility.supports(feature);
     }
 
     void schedule(Duration delay, Runnable task) {
@@ -199,31 +194,7 @@ public final class Shard {
 
   /** Returns whether all nodes understand a feature. */
   public boolean supports(Feature feature) {
-    return shared.supports(feature);
-  }
-
-  /** Completes when shards store rows, and fails as a request does if that takes too long. */
-  public CompletionStage<?> awaitRows() {
-    return await(Feature.ROWS, "keys, sends and timers need");
-  }
-
-  /** Returns whether all nodes understand these rows. */
-  public boolean stores(Rows rows) {
-    return supports(Feature.CALLS) || (supports(Feature.ROWS) && !hasCalls(rows));
-  }
-
-  /** Completes when the shard {@link #stores} these rows, and fails as {@link #awaitRows} does. */
-  public CompletionStage<?> awaitLevelOf(Rows rows) {
-    return hasCalls(rows) ? await(Feature.CALLS, "calls need") : awaitRows();
-  }
-
-  private static boolean hasCalls(Rows rows) {
-    return rows.getTimersList().stream().anyMatch(it -> it.hasCall() || !it.getGivesUp().isEmpty());
-  }
-
-  /** Completes when shards keep views, and fails as {@link #awaitRows} does. */
-  public CompletionStage<?> awaitViews() {
-    return await(Feature.VIEWS, "views and lists of entities need");
+    return shared.compatibility().supports(feature);
   }
 
   /**
@@ -247,7 +218,6 @@ public final class Shard {
 
   /**
    * Answers a query about rows, which reflects every write that was acknowledged before this call.
-   * Call it only if the shard supports {@link Feature#ROWS}.
    */
   public CompletionStage<Reply> readRows(Query.Builder query) {
     Query built = query.build();
@@ -353,17 +323,7 @@ public final class Shard {
   /** Returns the command for one step of the erasure of a persistence id. */
   public Command.Builder erasureOf(String id) {
     return Command.newBuilder()
-        .setErase(
-            Erase.newBuilder()
-                .setPersistenceId(id)
-                .setDeliveriesFirst(supports(Feature.DELIVERIES_ERASED_FIRST)));
-  }
-
-  /** Returns the query for a page of about so many items, or more while old nodes may answer. */
-  public Query pageOf(ReadByOffset.Builder which, int items) {
-    return Query.newBuilder()
-        .setByOffset(which.setLimit(supports(Feature.SHORT_PAGES) ? items : 0))
-        .build();
+        .setErase(Erase.newBuilder().setPersistenceId(id).setDeliveriesFirst(true));
   }
 
   /**
@@ -383,17 +343,11 @@ public final class Shard {
   }
 
   /**
-   * Returns what was written after an offset. At level 1 that is only the offset that the shard has
-   * passed.
+   * Returns what was written after an offset.
    *
    * @param mayBeStale whether this node's replica may answer as it is
    */
   public CompletionStage<ChangedTopics> changesAfter(long offset, boolean mayBeStale) {
-    if (!supports(Feature.NUMBERED_REQUESTS)) {
-      return (mayBeStale ? readHere(NO_EVENTS) : read(NO_EVENTS))
-          .thenApply(Page::getCompleteTo)
-          .thenApply(passed -> ChangedTopics.newBuilder().setAfter(passed).setTo(passed).build());
-    }
     reads.increment();
     Query query = Query.newBuilder().setChanges(ReadChanges.newBuilder().setAfter(offset)).build();
     return retries
@@ -415,9 +369,7 @@ public final class Shard {
   /** Returns how far a restore of this shard is. */
   public CompletionStage<LoadStatus> loadStatus() {
     Query query = Query.newBuilder().setLoadStatus(ReadLoadStatus.getDefaultInstance()).build();
-    return await(Feature.NUMBERED_REQUESTS, "this query needs")
-        .thenCompose(reached -> retries.untilAnswered(() -> group.read(query)))
-        .thenApply(Reply::getLoadStatus);
+    return retries.untilAnswered(() -> group.read(query)).thenApply(Reply::getLoadStatus);
   }
 
   /** Has a step of a restore carried out if it fits, and returns the status after it. */
@@ -432,16 +384,13 @@ public final class Shard {
   }
 
   /**
-   * Does the same as {@link #pass}, and lets the leader promise the offsets of the next seconds, if
-   * all nodes understand that.
+   * Does the same as {@link #pass}, and lets the leader promise the offsets of the next seconds.
    *
    * @param clock in microseconds since 1970
    */
   public CompletionStage<?> passAndReserve(long offset, long clock) {
     PassOffset.Builder pass = PassOffset.newBuilder().setOffset(offset).setReserveAt(clock);
-    return supports(Feature.LEADER_PROMISES)
-        ? write(Command.newBuilder().setPassOffset(pass).build())
-        : pass(offset);
+    return write(Command.newBuilder().setPassOffset(pass).build());
   }
 
   private CompletionStage<Page> page(

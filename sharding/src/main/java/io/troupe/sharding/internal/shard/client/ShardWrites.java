@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.shard.client;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
@@ -22,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  * Thread-safe.
  */
 final class ShardWrites {
-  /** In place of a request's number, at level 1 and for a piece of a large write. */
+  /** In place of a request's number, for a piece of a large write. */
   private static final long NOT_NUMBERED = 0;
 
   /** A callback that completes a future. */
@@ -90,19 +89,14 @@ final class ShardWrites {
                   + (maxBytes < settings.maxObjectBytes()
                       ? ", an eighth of the heap: raise -Xmx on all nodes"
                       : "")));
-    } else if (shared.supports(Feature.NUMBERED_REQUESTS)) {
+    } else {
       Request request = withClock(requests.begin(command));
       send(Command.newBuilder().setRequest(request).build(), request.getNumber(), callback);
-    } else {
-      send(command, NOT_NUMBERED, callback);
     }
   }
 
   private Request withClock(Request request) {
-    long clock =
-        shared.supports(Feature.LEADER_PROMISES)
-            ? shared.offsetClock().timeFor(request.getCommand())
-            : 0;
+    long clock = shared.offsetClock().timeFor(request.getCommand());
     return clock == 0 ? request : request.toBuilder().setClock(clock).build();
   }
 

@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.shard.database;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.StateDatabase;
-import io.troupe.persistence.database.StateOptions;
 import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.io.IOException;
@@ -31,9 +30,9 @@ public final class EngineChange {
   private volatile int percent;
   private volatile String obstacle = "the state is damaged, and its repair changes the engine";
 
-  public EngineChange(ShardDatabase database, String configured) {
+  public EngineChange(ShardDatabase database) {
     this.database = database;
-    this.configured = configured;
+    this.configured = database.configuredOptions().engine();
   }
 
   /**
@@ -42,28 +41,23 @@ public final class EngineChange {
    * @return completes when the database may be opened; at once if there is nothing to copy
    */
   public CompletableFuture<Void> start(Executor blocking) {
-    StateOptions allowed = database.allowedOptions();
-    if (!allowed.engine().equals(configured)) {
-      obstacle =
-          "a rollback was still possible when the node started. Upgrade all nodes, remove"
-              + " troupe.compatibility.max-level, and then restart this node";
-    }
-    if (database.inUse().isEmpty() || database.engine().equals(allowed.engine())) {
+    if (database.inUse().isEmpty() || database.engine().equals(configured)) {
       return CompletableFuture.allOf();
     }
     isRunning = true;
     return CompletableFuture.runAsync(
         () -> {
-          database.whileClosed(() -> copy(allowed));
+          database.whileClosed(this::copy);
           isRunning = false;
         },
         blocking);
   }
 
-  private void copy(StateOptions options) {
+  private void copy() {
     LOG.info("In {}, {}", database.directory(), describeProgress());
     try {
-      StateDatabase.changeEngine(database.directory(), options, this::onProgress);
+      StateDatabase.changeEngine(
+          database.directory(), database.configuredOptions(), this::onProgress);
       LOG.info(
           "The shards' state in {} has changed its engine to {}", database.directory(), configured);
     } catch (IOException | RuntimeException | LinkageError failed) {

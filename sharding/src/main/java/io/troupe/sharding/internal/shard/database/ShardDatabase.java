@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.shard.database;
 
 import io.troupe.actors.DiskStateMachine;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.Directories;
@@ -35,7 +34,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -68,7 +66,6 @@ public final class ShardDatabase implements AutoCloseable {
   private final Pace pace;
   private final Path directory;
   private final StoreSettings settings;
-  private final IntSupplier level;
   private final DamageRecord damage = new DamageRecord();
 
   /** The newest opening, which may have failed; none if the database was damaged at the start. */
@@ -98,7 +95,6 @@ public final class ShardDatabase implements AutoCloseable {
   /**
    * Opens the database.
    *
-   * @param level gives the compatibility level
    * @param hasOtherReplicas as far as is known yet
    * @throws UncheckedIOException if the directory cannot be used
    * @throws JournalException.Damaged if it is damaged, and nothing of it can be put into service
@@ -108,9 +104,7 @@ public final class ShardDatabase implements AutoCloseable {
       Pace pace,
       Path directory,
       StoreSettings settings,
-      IntSupplier level,
       boolean hasOtherReplicas) {
-    this.level = level;
     this.surroundings = surroundings;
     this.pace = pace;
     this.directory = directory;
@@ -171,12 +165,9 @@ public final class ShardDatabase implements AutoCloseable {
     return engine;
   }
 
-  /** Returns the options for new files. A state stays on LevelDB while a rollback is possible. */
-  StateOptions allowedOptions() {
-    StateOptions configured = settings.stateOptions();
-    return engine.equals(StateOptions.LEVELDB) && !Feature.OTHER_ENGINES.isIn(level.getAsInt())
-        ? StateOptions.leveldb(configured.useNative(), configured.writeBufferBytes())
-        : configured;
+  /** Returns the options for new files. */
+  StateOptions configuredOptions() {
+    return settings.stateOptions();
   }
 
   /** Closes the database for some work on its files, and tries to open it again. */
@@ -237,12 +228,7 @@ public final class ShardDatabase implements AutoCloseable {
   /** On RocksDB, large values do not slow their neighbours, and so stay in their places. */
   private StateDatabase storageOf(Opening used, int shard) {
     return new ShardStorage(
-        used.database(),
-        shard,
-        () ->
-            engine.equals(StateOptions.LEVELDB)
-                && Feature.LARGE_VALUES_APART.isIn(level.getAsInt()),
-        surroundings::nanoTime);
+        used.database(), shard, () -> engine.equals(StateOptions.LEVELDB), surroundings::nanoTime);
   }
 
   /** Returns the opening that is in use; empty while there is none. Does not block. */
@@ -404,7 +390,7 @@ public final class ShardDatabase implements AutoCloseable {
     try {
       endOpening();
       surroundings.rebuildStates(
-          directory, DamagedCopies.nextName(directory), prefixes(shards), allowedOptions());
+          directory, DamagedCopies.nextName(directory), prefixes(shards), configuredOptions());
       copies = DamagedCopies.in(directory);
       notOpened = null;
       damage.clear();

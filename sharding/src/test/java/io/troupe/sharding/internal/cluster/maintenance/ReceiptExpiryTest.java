@@ -23,6 +23,7 @@ import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
@@ -175,7 +176,7 @@ class ReceiptExpiryTest {
   }
 
   private Seen readSend(String sender) {
-    DueDeliveries due = due(shard(shardOf(sender)), 0, 100);
+    DueDeliveries due = due(shard(shardOf(sender)), DueOrder.UNTRIED, Long.MAX_VALUE);
     return new Seen(due.getDeliveries(due.getDeliveriesCount() - 1), due.getPassed());
   }
 

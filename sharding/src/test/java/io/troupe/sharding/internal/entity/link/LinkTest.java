@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
@@ -33,7 +32,7 @@ class LinkTest {
   private final List<Queue<Runnable>> paths = new ArrayList<>(List.of(artery));
   private final List<Integer> got = new ArrayList<>();
   private final List<RegionBatch> dropped = new ArrayList<>();
-  private List<Link> ends = List.of(link(0, true), link(1, true));
+  private final List<Link> ends = List.of(link(0), link(1));
   private @Nullable Wire wire;
   private @Nullable Wire wireBack;
   private boolean isArteryCut;
@@ -100,7 +99,7 @@ class LinkTest {
     }
   }
 
-  private Link link(int self, boolean hasSentSingly) {
+  private Link link(int self) {
     Link.Setup setup =
         new Link.Setup(
             new NodeId("n" + self),
@@ -113,8 +112,7 @@ class LinkTest {
             MIN_MESSAGES,
             batch ->
                 batch.getEnvelopesList().forEach(it -> got.add(Integer.valueOf(it.toStringUtf8()))),
-            dropped::add,
-            () -> hasSentSingly);
+            dropped::add);
     return new Link(
         setup,
         new Peer(self),
@@ -170,11 +168,8 @@ class LinkTest {
     assertThat(got).as(description).isEqualTo(IntStream.range(0, sent).boxed().toList());
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void connections_that_break_stall_and_come_back_lose_repeat_and_reorder_nothing(
-      boolean hasSentSingly) {
-    ends = List.of(link(0, hasSentSingly), link(1, hasSentSingly));
+  @Test
+  void connections_that_break_stall_and_come_back_lose_repeat_and_reorder_nothing() {
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     for (int step = 0; step < 200_000; step++) {
@@ -203,21 +198,17 @@ class LinkTest {
   }
 
   @Test
-  void after_the_first_acknowledgement_batches_take_the_direct_connection() {
+  void batches_take_the_direct_connection() {
     connect();
-    send();
-    settle();
-    assertThat(batchesOnArtery).isOne();
 
-    IntStream.range(0, 100).forEach(any -> send());
+    IntStream.range(0, 100).forEach(_ -> send());
 
     assertAllArrivedInOrder("over the connection");
-    assertThat(batchesOnArtery).isOne();
+    assertThat(batchesOnArtery).isZero();
   }
 
   @Test
-  void a_node_that_has_sent_no_single_message_does_not_wait_for_artery() {
-    ends = List.of(link(0, false), link(1, false));
+  void a_new_connection_does_not_wait_for_artery() {
     isArteryCut = true;
     send();
     passTick();

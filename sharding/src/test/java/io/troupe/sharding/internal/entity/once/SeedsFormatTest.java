@@ -45,7 +45,7 @@ class SeedsFormatTest {
     Rows.Builder rows = Rows.newBuilder();
     rows.addSendsBuilder().setReceiver("A|b");
     rows.addTimersBuilder().setName("t").setCommand(Serialized.getDefaultInstance());
-    WriteSeeds write = new WriteSeeds(null, SEED, true); // with a cause, it needs no node
+    WriteSeeds write = new WriteSeeds(null, SEED); // with a cause, it needs no node
     write.addTo(rows);
     Stream<ByteString> seeds =
         Stream.of(
@@ -74,7 +74,7 @@ class SeedsFormatTest {
 
   /** Each payload begins with a random UUID. */
   private static List<String> effectsOf(String... customers) {
-    WriteSeeds write = new WriteSeeds(null, ByteString.copyFromUtf8("0123456789abcdef\1"), false);
+    WriteSeeds write = new WriteSeeds(null, ByteString.copyFromUtf8("0123456789abcdef\1"));
     Rows.Builder rows = Rows.newBuilder();
     for (String customer : customers) {
       String text = UUID.randomUUID() + " for " + customer;

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.DropDelivery;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.proto.rows.EndAttempts;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.FailedAttempt;
@@ -27,6 +28,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Commands and queries about rows. */
 public final class RowCommands {
@@ -122,10 +124,25 @@ public final class RowCommands {
         .build();
   }
 
-  public static DueDeliveries due(OneShard shard, long now, int limit, Long... except) {
-    ReadDue.Builder due =
-        ReadDue.newBuilder().setNow(now).setLimit(limit).addAllExcept(List.of(except));
-    return shard.machine().query(Query.newBuilder().setDue(due).build()).getDue();
+  /** Returns the query for the first page of an index, up to a time. */
+  public static Query.Builder readDue(DueOrder index, long now) {
+    ReadDue.Builder due = ReadDue.newBuilder().setNow(now).setLimit(2_000);
+    due.getRangeBuilder().setIndex(index);
+    return Query.newBuilder().setDue(due);
+  }
+
+  /** Returns the first page of an index, up to a time. */
+  public static DueDeliveries due(OneShard shard, DueOrder index, long now) {
+    return shard.machine().query(readDue(index, now).build()).getDue();
+  }
+
+  /**
+   * Returns the untried deliveries, which are due at any time, and then the others that are due.
+   */
+  public static List<Delivery> due(OneShard shard, long now) {
+    return Stream.of(due(shard, DueOrder.UNTRIED, Long.MAX_VALUE), due(shard, DueOrder.TIMED, now))
+        .flatMap(page -> page.getDeliveriesList().stream())
+        .toList();
   }
 
   public static KeyState stateOf(OneShard shard, String id, CommandKey key) {

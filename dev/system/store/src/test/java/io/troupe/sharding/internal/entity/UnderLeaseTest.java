@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreModule;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -71,13 +70,7 @@ class UnderLeaseTest {
   /** Sends each message to an idle store, and counts those that have made it busy. */
   private long roundsFor(EntityRef<String> entity) {
     StoreNode store = StoreNode.get(KIT.system());
-    store
-        .shards()
-        .open()
-        .thenCompose(
-            shards -> shards.all().get(0).await(Feature.ASKS_UNDER_LEASE, "this test needs"))
-        .toCompletableFuture()
-        .join();
+    store.shards().open().toCompletableFuture().join();
     entity.tell("start");
     got.expectMessage("start");
     long rounds = 0;

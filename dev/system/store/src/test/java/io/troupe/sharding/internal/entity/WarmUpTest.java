@@ -3,8 +3,6 @@ package io.troupe.sharding.internal.entity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.actors.spi.Feature;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.node.Shortage;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -57,9 +55,6 @@ class WarmUpTest {
     StoreNode store = StoreNode.get(kit.system());
     NodeRun run = store.run();
     List<Shard> shards = Waiting.get(store.shards().open()).all();
-    Waiting.until(
-        "the level of keys",
-        () -> ReplicaHost.get(kit.system()).compatibility().supports(Feature.ROWS));
     run.measurements().addListener(new Listener());
     TestProbe<Object> published = kit.createTestProbe();
     kit.system()

@@ -114,7 +114,7 @@ public final class ProjectionImport implements Copy.Marks {
   /** Returns whether an offset from the file would skip events that this store has of its own. */
   private boolean isInUse(String name, List<Arrival> arrivals) {
     List<Position> here =
-        Blocking.await(positions.list(Optional.of(name), any -> true)).stream()
+        Blocking.await(positions.list(Optional.of(name))).stream()
             .map(Positions.Read::position)
             .toList();
     if (here.stream().anyMatch(it -> it.getImportStep() != Import.NO_IMPORT)) {

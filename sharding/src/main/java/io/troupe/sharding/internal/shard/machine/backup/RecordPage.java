@@ -64,7 +64,7 @@ final class RecordPage {
     }
   }
 
-  /** Below level 3 a shard has no rows, and a node may not know their sections. */
+  /** The sections of rows are left out if the shard has never had a row. */
   private boolean isLast(Section section) {
     return section == Section.DELIVERIES
         || (section == Section.REMEMBERED && state.get(rowKeys.counts()).isEmpty());

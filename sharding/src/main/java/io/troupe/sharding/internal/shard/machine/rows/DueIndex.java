@@ -20,7 +20,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -322,38 +321,6 @@ final class DueIndex {
     return untried.after(DuePlace.BEFORE_ALL).isPresent() ? 0 : timed.firstTime();
   }
 
-  /** Answers a node of release b4105cb2, which reads sends and timers in one order of time. */
-  DueDeliveries.Builder read(ReadDue query) {
-    Set<Long> except = new HashSet<>(query.getExceptList());
-    long limit = Math.min(Integer.toUnsignedLong(query.getLimit()), PageBuilder.MAX_ITEMS);
-    DueDeliveries.Builder answer = DueDeliveries.newBuilder();
-    Map.Entry<DuePlace, ByteString> send = next(untried, DuePlace.BEFORE_ALL, except);
-    Map.Entry<DuePlace, ByteString> other = next(timed, DuePlace.BEFORE_ALL, except);
-    int bytes = 0;
-    while (send != null || other != null) {
-      long sendTime =
-          send == null ? Long.MAX_VALUE : Math.min(send.getKey().time(), query.getNow());
-      boolean isSend = send != null && (other == null || sendTime <= other.getKey().time());
-      Map.Entry<DuePlace, ByteString> first = Objects.requireNonNull(isSend ? send : other);
-      long time = isSend ? sendTime : first.getKey().time();
-      if (time > query.getNow() || answer.getDeliveriesCount() >= limit) {
-        return answer.setNextDue(time);
-      }
-      Delivery delivery = whole(parse(first.getValue()));
-      bytes += delivery.getSerializedSize() + OVERHEAD_BYTES;
-      if (bytes > PageBuilder.MAX_BYTES && answer.getDeliveriesCount() > 0) {
-        return answer.setNextDue(time);
-      }
-      answer.addDeliveries(delivery);
-      if (isSend) {
-        send = next(untried, first.getKey(), except);
-      } else {
-        other = next(timed, first.getKey(), except);
-      }
-    }
-    return answer;
-  }
-
   /**
    * Merges the three indexes by their times. One that has failed is in two of them, and comes first
    * where it has the earlier time.
@@ -394,14 +361,5 @@ final class DueIndex {
     DuePlace place() {
       return entry.getKey();
     }
-  }
-
-  private static Map.@Nullable Entry<DuePlace, ByteString> next(
-      TimeIndex index, DuePlace after, Set<Long> except) {
-    Map.Entry<DuePlace, ByteString> next = index.after(after).orElse(null);
-    while (next != null && except.contains(next.getKey().number())) {
-      next = index.after(next.getKey()).orElse(null);
-    }
-    return next;
   }
 }

@@ -69,9 +69,9 @@ public final class Seeds {
     return marked(seed, isSorted(call.getSeed()));
   }
 
-  /** Returns a seed that no other row has. */
-  public static ByteString fresh(NodeRun run, boolean isSorted) {
-    return marked(pair(run.id(), run.newRequest()), isSorted);
+  /** Returns the seed of a new chain, which no other row has. */
+  public static ByteString fresh(NodeRun run) {
+    return pair(run.id(), run.newRequest()).concat(SORTED);
   }
 
   private static ByteString pair(long first, long second) {

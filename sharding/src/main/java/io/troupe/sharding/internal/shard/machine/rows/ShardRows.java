@@ -387,17 +387,17 @@ public final class ShardRows implements RowWriter {
   }
 
   private DueDeliveries.Builder read(ReadDue query) {
-    if (query.hasRange() && query.getLimit() != 0) {
+    if (query.hasOnly()) {
+      return DueDeliveries.newBuilder()
+          .addAllDeliveries(waiting.get(query.getOnly()).stream().toList());
+    } else if (!query.hasRange()) {
+      throw new IllegalArgumentException("a query of a later release of Troupe: upgrade this node");
+    } else if (query.getLimit() != 0) {
       return due.readPage(query);
-    } else if (query.hasRange()) {
-      due.readRange(query.getRange(), query.getNow());
-      publishDue();
-      return DueDeliveries.newBuilder();
     }
-    return query.hasOnly()
-        ? DueDeliveries.newBuilder()
-            .addAllDeliveries(waiting.get(query.getOnly()).stream().toList())
-        : due.read(query);
+    due.readRange(query.getRange(), query.getNow());
+    publishDue();
+    return DueDeliveries.newBuilder();
   }
 
   private KeyStates.Builder read(ReadKeys query) {

@@ -5,7 +5,7 @@ import io.troupe.sharding.internal.proto.rows.Delivery;
 
 /**
  * The causes of a failed attempt by which nodes act. Answers and rows have only the text of a
- * failure, and earlier releases go by these texts, so they are part of the format.
+ * failure, and other nodes go by these texts, so they are part of the format.
  */
 public enum WaitCause {
   /** The receiver has stashed the send or the timer. */

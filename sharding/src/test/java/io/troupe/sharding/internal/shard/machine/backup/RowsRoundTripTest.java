@@ -28,13 +28,13 @@ import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
 import io.troupe.sharding.internal.proto.rows.ExpiringReceipts;
 import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.ReadDeliveries;
-import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadExpiring;
 import io.troupe.sharding.internal.proto.rows.ReadKeys;
 import io.troupe.sharding.internal.proto.rows.Receipt;
@@ -45,6 +45,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.machine.CallCommands;
 import io.troupe.sharding.internal.shard.machine.Commands;
+import io.troupe.sharding.internal.shard.machine.RowCommands;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +59,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,9 +151,12 @@ class RowsRoundTripTest {
   }
 
   private static List<Delivery> due(MachineStore store) {
-    ReadDue.Builder query = ReadDue.newBuilder().setNow(Long.MAX_VALUE - 1).setLimit(1_000);
     return IntStream.range(0, store.shards())
-        .mapToObj(shard -> store.read(shard, Query.newBuilder().setDue(query)).getDue())
+        .boxed()
+        .flatMap(shard ->
+            Stream.of(DueOrder.UNTRIED, DueOrder.TIMED)
+                .map(index ->
+                    store.read(shard, RowCommands.readDue(index, Long.MAX_VALUE - 1)).getDue()))
         .flatMap(due -> due.getDeliveriesList().stream())
         .toList();
   }

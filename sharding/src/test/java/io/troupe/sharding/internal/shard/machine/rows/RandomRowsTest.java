@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.FrozenState;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
 import io.troupe.sharding.internal.proto.rows.ExpiringReceipts;
 import io.troupe.sharding.internal.proto.rows.ReadExpiring;
@@ -128,7 +129,7 @@ class RandomRowsTest {
     DeliveryId which = some.getId();
     Command command;
     if (kind < 50) {
-      command = delivered(due(asked, TIME + 50, 20).getDeliveriesList());
+      command = delivered(due(asked, TIME + 50).stream().limit(20).toList());
     } else if (kind < 70) {
       command = failed(which, TIME + random.nextInt(100), "why");
     } else if (kind < 75) {
@@ -192,16 +193,15 @@ class RandomRowsTest {
       }
     }
     long now = TIME + random.nextInt(110);
-    List<Delivery> found = due(asked, now, 2_000).getDeliveriesList();
+    List<Delivery> found = due(asked, now);
     assertThat(new HashSet<>(found))
         .as("seed %d", seed)
         .isEqualTo(
             indexed.stream().filter(it -> timeOf(it, now) <= now).collect(Collectors.toSet()));
-    assertThat(found.stream().map(it -> timeOf(it, now)).toList()).as("seed %d", seed).isSorted();
-    if (!found.isEmpty()) {
-      assertThat(due(asked, now, 3, found.get(0).getId().getNumber()).getDeliveriesList())
+    for (DueOrder index : List.of(DueOrder.UNTRIED, DueOrder.TIMED)) {
+      assertThat(due(asked, index, now).getDeliveriesList().stream().map(it -> timeOf(it, now)))
           .as("seed %d", seed)
-          .isEqualTo(found.subList(1, Math.min(4, found.size())));
+          .isSorted();
     }
     long timers = waiting.stream().filter(it -> it.getId().hasTimer()).count();
     WaitingDeliveries published = asked.link().deliveries();

@@ -38,6 +38,7 @@ import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadKeys;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
@@ -110,7 +111,7 @@ class RowsTest {
   }
 
   private List<Delivery> dueAt(long now) {
-    return due(shard, now, 100).getDeliveriesList();
+    return due(shard, now);
   }
 
   @Test
@@ -184,7 +185,7 @@ class RowsTest {
     write(delivered(firsts.subList(1, 2)));
 
     assertThat(commands(dueAt(TIME))).containsExactly("c2");
-    assertThat(due(shard, TIME, 100).getNextDue()).isEqualTo(TIME + 60);
+    assertThat(due(shard, DueOrder.TIMED, TIME).getNextDue()).isEqualTo(TIME + 60);
     assertThat(dueAt(TIME + 60).get(1).getLastFailure()).hasSize(RowLimits.MAX_REASON_CHARS);
     assertThat(shard.link().deliveries()).isEqualTo(new WaitingDeliveries(4, 0, 1, TIME, 0));
     write(drop(deliveriesOf(shard, ANNA).get(1).getId()));
@@ -284,8 +285,8 @@ class RowsTest {
       keys.addKeysBuilder().setPersistenceId(ANNA).setKey(rows.getKey());
     }
 
-    assertThat(due(shard, TIME, 100).getDeliveriesCount()).isOne();
-    assertThat(due(shard, TIME, 100).getNextDue()).isEqualTo(TIME);
+    assertThat(due(shard, DueOrder.UNTRIED, TIME).getDeliveriesCount()).isOne();
+    assertThat(due(shard, DueOrder.UNTRIED, TIME).getNextDue()).isEqualTo(TIME);
     Query query = Query.newBuilder().setKeys(keys).build();
     assertThat(shard.machine().query(query).getKeys().getStatesCount()).isOne();
     assertThat(deliveriesOf(shard, ANNA)).hasSize(3);
@@ -482,6 +483,7 @@ class RowsTest {
     for (int hundred = 0; hundred < 30; hundred++) {
       List<Command> firings =
           dueAt(7).stream()
+              .limit(100)
               .map(timer -> numbered(writeRows(ANNA, rows().setKey(keyOf(timer.getId())))))
               .toList();
       assertThat(shard.applyAll(firings)).hasSize(100).allMatch(Reply::hasDone);

@@ -4,7 +4,6 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.rig.Rig;
 import io.troupe.rig.Shared;
 import io.troupe.rig.samples.Notebook;
@@ -40,7 +39,6 @@ class TypeClaimsTest {
     sharding.init(Entity.of(TYPE, entity -> new Notebook("Text|" + entity.getEntityId())));
     store = StoreNode.get(system);
     shards = get(store.shards().open());
-    get(shards.all().get(0).await(Feature.FENCES, "this test needs"));
   }
 
   private Claimant entity(String id) {
