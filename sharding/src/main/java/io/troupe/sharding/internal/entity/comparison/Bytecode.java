@@ -1,143 +1,186 @@
 package io.troupe.sharding.internal.entity.comparison;
 
+import static io.troupe.sharding.internal.entity.comparison.ClassDefinition.textOf;
+
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.Label;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.attribute.CodeAttribute;
+import java.lang.classfile.instruction.BranchInstruction;
+import java.lang.classfile.instruction.ConstantInstruction.ArgumentConstantInstruction;
+import java.lang.classfile.instruction.ConstantInstruction.LoadConstantInstruction;
+import java.lang.classfile.instruction.DiscontinuedInstruction.JsrInstruction;
+import java.lang.classfile.instruction.DiscontinuedInstruction.RetInstruction;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.classfile.instruction.IncrementInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LoadInstruction;
+import java.lang.classfile.instruction.LookupSwitchInstruction;
+import java.lang.classfile.instruction.NewMultiArrayInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.classfile.instruction.NewPrimitiveArrayInstruction;
+import java.lang.classfile.instruction.NewReferenceArrayInstruction;
+import java.lang.classfile.instruction.StoreInstruction;
+import java.lang.classfile.instruction.SwitchCase;
+import java.lang.classfile.instruction.TableSwitchInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The code of a method (JVM specification, chapter 6), in a form that does not depend on the places
- * of constants in their pool. Jumps and handlers name instructions by their numbers.
+ * The code of a method, in a form that does not depend on the places of constants in their pool.
+ * Jumps and handlers name instructions by their numbers. Stored digests rest on each character of
+ * {@link #canonical}, so that text never changes.
  */
 record Bytecode(List<Instruction> instructions, List<String> handlers) {
   static final Bytecode NONE = new Bytecode(List.of(), List.of());
 
-  static final int ALOAD_0 = 42;
-  static final int DUP = 89;
-  static final int GETSTATIC = 178;
-  static final int GETFIELD = 180;
-  static final int PUTFIELD = 181;
-  static final int INVOKESTATIC = 184;
-  static final int NEW = 187;
-  static final int IFNONNULL = 199;
-  private static final int CHECKCAST = 192;
-  private static final int LDC = 18;
-  private static final int IINC = 132;
+  /** The opcode that stands before an instruction with wider operands. */
+  private static final int WIDE = 196;
 
   /** An instruction, with its constant or its numbers as a text. */
-  record Instruction(int opcode, String operand, List<Integer> targets) {
+  record Instruction(Opcode opcode, String operand, List<Integer> targets) {
     boolean pushesConstant() {
-      return (opcode >= 1 && opcode <= 20) || opcode == GETSTATIC;
+      return opcode.kind() == Opcode.Kind.CONSTANT || opcode == Opcode.GETSTATIC;
     }
 
     /** Returns whether it pushes null, false, 0, -1 or an empty text. */
     boolean pushesUnset() {
       return switch (opcode) {
-        case 1, 2, 3, 9, 11, 14 -> true;
+        case ACONST_NULL, ICONST_M1, ICONST_0, LCONST_0, FCONST_0, DCONST_0 -> true;
         default -> operand.equals("5#-1") || operand.equals("\"");
       };
     }
 
     boolean needsNoVariable() {
-      return pushesConstant() || isCall() || opcode == NEW || opcode == DUP || opcode == CHECKCAST;
+      return switch (opcode) {
+        case NEW, DUP, CHECKCAST -> true;
+        default -> pushesConstant() || isCall();
+      };
     }
 
     boolean loadsVariable() {
-      return opcode >= 21 && opcode <= 45;
+      return opcode.kind() == Opcode.Kind.LOAD && !opcode.isWide();
     }
 
     boolean reads(String field) {
-      return opcode == GETFIELD && operand.equals(field);
+      return opcode == Opcode.GETFIELD && operand.equals(field);
     }
 
     boolean isCall() {
-      return opcode >= 182 && opcode <= 186;
+      return opcode.kind() == Opcode.Kind.INVOKE || opcode == Opcode.INVOKEDYNAMIC;
+    }
+
+    private String canonical() {
+      String name =
+          opcode.isWide() ? WIDE + " " + (opcode.bytecode() & 0xff) : "" + opcode.bytecode();
+      return name + " " + operand + targets;
     }
   }
 
-  /** Reads a {@code Code} attribute. */
-  static Bytecode read(ByteBuffer attribute, IntFunction<String> constants) {
-    attribute.getInt(); // the sizes of the stack and of the variables
-    int bytes = attribute.getInt();
-    ByteBuffer code = attribute.slice(attribute.position(), bytes);
-    attribute.position(attribute.position() + bytes);
-    Map<Integer, Integer> numbers = new HashMap<>();
+  static Bytecode of(CodeAttribute code) {
     List<Instruction> read = new ArrayList<>();
-    while (code.hasRemaining()) {
-      numbers.put(code.position(), read.size());
-      read.add(readInstruction(code, constants));
+    Map<Integer, Integer> numbers = new HashMap<>();
+    int offset = 0;
+    for (CodeElement element : code) {
+      if (element instanceof java.lang.classfile.Instruction next) {
+        numbers.put(offset, read.size());
+        Opcode opcode = next.opcode() == Opcode.LDC_W ? Opcode.LDC : next.opcode();
+        read.add(new Instruction(opcode, operandOf(next), targetsOf(next, offset, code).toList()));
+        offset += next.sizeInBytes();
+      }
     }
-    IntFunction<Integer> numberAt = offset -> numbers.getOrDefault(offset, read.size());
-    List<String> handlers = new ArrayList<>();
-    for (int count = attribute.getChar(); count > 0; count--) {
-      handlers.add(
-          "%s %s %s %s"
-              .formatted(
-                  numberAt.apply(attribute.getChar()),
-                  numberAt.apply(attribute.getChar()),
-                  numberAt.apply(attribute.getChar()),
-                  constants.apply(attribute.getChar())));
-    }
+    UnaryOperator<Integer> numberAt = place -> numbers.getOrDefault(place, read.size());
+    Function<Label, Integer> numberOf = numberAt.compose(code::labelToBci);
     return new Bytecode(
         read.stream()
             .map(it ->
                 new Instruction(
-                    it.opcode(), it.operand(), it.targets().stream().map(numberAt::apply).toList()))
+                    it.opcode(), it.operand(), it.targets().stream().map(numberAt).toList()))
             .toList(),
-        handlers);
+        code.exceptionHandlers().stream()
+            .map(it ->
+                "%s %s %s %s"
+                    .formatted(
+                        numberOf.apply(it.tryStart()),
+                        numberOf.apply(it.tryEnd()),
+                        numberOf.apply(it.handler()),
+                        it.catchType().map(ClassDefinition::textOf).orElse("")))
+            .toList());
   }
 
-  /** The targets of the result are offsets. */
-  private static Instruction readInstruction(ByteBuffer code, IntFunction<String> constants) {
-    int at = code.position();
-    int opcode = Byte.toUnsignedInt(code.get());
-    return switch (opcode) {
-      case LDC -> plain(LDC, constants.apply(Byte.toUnsignedInt(code.get())));
-      case 19 -> plain(LDC, constants.apply(code.getChar())); // the same, for a later constant
-      case 20, 178, 179, 180, 181, 182, 183, 184, 187, 189, 192, 193 ->
-          plain(opcode, constants.apply(code.getChar()));
-      case 185, 186 -> plain(opcode, constants.apply(code.getChar()) + " " + code.getShort());
-      case 197 -> plain(opcode, constants.apply(code.getChar()) + " " + code.get());
-      case 16, 21, 22, 23, 24, 25, 54, 55, 56, 57, 58, 169, 188 -> plain(opcode, "" + code.get());
-      case 17, IINC -> plain(opcode, "" + code.getShort());
-      case 196 -> { // wide
-        int widened = Byte.toUnsignedInt(code.get());
-        yield plain(opcode, widened + " " + (widened == IINC ? code.getInt() : code.getShort()));
-      }
-      case 170, 171 -> readSwitch(opcode, at, code);
-      case 200, 201 -> new Instruction(opcode, "", List.of(at + code.getInt()));
-      default ->
-          (opcode >= 153 && opcode <= 168) || opcode == 198 || opcode == 199
-              ? new Instruction(opcode, "", List.of(at + code.getShort()))
-              : plain(opcode, "");
+  /** The numbers after an opcode or a constant count as one signed number, as the file has them. */
+  private static String operandOf(java.lang.classfile.Instruction instruction) {
+    return switch (instruction) {
+      case LoadConstantInstruction it -> textOf(it.constantEntry());
+      case ArgumentConstantInstruction it -> it.constantValue().toString();
+      case FieldInstruction it -> textOf(it.field());
+      case InvokeInstruction it when it.opcode() == Opcode.INVOKEINTERFACE ->
+          textOf(it.method()) + " " + (short) (it.count() << 8);
+      case InvokeInstruction it -> textOf(it.method());
+      case InvokeDynamicInstruction it -> textOf(it.invokedynamic()) + " 0";
+      case NewObjectInstruction it -> textOf(it.className());
+      case NewReferenceArrayInstruction it -> textOf(it.componentType());
+      case NewPrimitiveArrayInstruction it -> "" + it.typeKind().newarrayCode();
+      case NewMultiArrayInstruction it -> textOf(it.arrayType()) + " " + (byte) it.dimensions();
+      case TypeCheckInstruction it -> textOf(it.type());
+      case LoadInstruction it -> variableOf(it.opcode(), it.slot());
+      case StoreInstruction it -> variableOf(it.opcode(), it.slot());
+      case RetInstruction it -> variableOf(it.opcode(), it.slot());
+      case IncrementInstruction it when it.opcode().isWide() ->
+          "" + ((it.slot() << 16) | (it.constant() & 0xffff));
+      case IncrementInstruction it -> "" + (short) ((it.slot() << 8) | (it.constant() & 0xff));
+      case TableSwitchInstruction it ->
+          IntStream.rangeClosed(it.lowValue(), it.highValue()).boxed().toList().toString();
+      case LookupSwitchInstruction it ->
+          it.cases().stream().map(SwitchCase::caseValue).toList().toString();
+      default -> "";
     };
   }
 
-  private static Instruction plain(int opcode, String operand) {
-    return new Instruction(opcode, operand, List.of());
+  private static String variableOf(Opcode opcode, int slot) {
+    if (opcode.sizeIfFixed() == 1) { // the opcode names the variable
+      return "";
+    }
+    return Integer.toString(opcode.isWide() ? (short) slot : (byte) slot);
   }
 
-  private static Instruction readSwitch(int opcode, int at, ByteBuffer code) {
-    code.position((code.position() + 3) & ~3);
-    List<Integer> targets = new ArrayList<>(List.of(at + code.getInt()));
-    List<Integer> cases = new ArrayList<>();
-    boolean isTable = opcode == 170;
-    int lowest = isTable ? code.getInt() : 0;
-    int count = isTable ? code.getInt() - lowest + 1 : code.getInt();
-    for (int i = 0; i < count; i++) {
-      cases.add(isTable ? lowest + i : code.getInt());
-      targets.add(at + code.getInt());
-    }
-    return new Instruction(opcode, cases.toString(), targets);
+  /** Returns the offsets to which an instruction may jump. */
+  private static Stream<Integer> targetsOf(
+      java.lang.classfile.Instruction instruction, int offset, CodeAttribute code) {
+    return switch (instruction) {
+      case BranchInstruction it -> Stream.of(code.labelToBci(it.target()));
+      case JsrInstruction it -> Stream.of(code.labelToBci(it.target()));
+      case LookupSwitchInstruction it ->
+          Stream.concat(Stream.of(it.defaultTarget()), it.cases().stream().map(SwitchCase::target))
+              .map(code::labelToBci);
+      case TableSwitchInstruction it -> {
+        // cases() leaves out the gaps of a table, and in Java 25 fails at Integer.MAX_VALUE.
+        int count = it.highValue() - it.lowValue() + 1;
+        int bytes = count * Integer.BYTES;
+        IntBuffer jumps =
+            ByteBuffer.wrap(code.codeArray(), offset + it.sizeInBytes() - bytes, bytes)
+                .asIntBuffer();
+        yield Stream.concat(
+            Stream.of(code.labelToBci(it.defaultTarget())),
+            IntStream.range(0, count).mapToObj(at -> offset + jumps.get(at)));
+      }
+      default -> Stream.empty();
+    };
   }
 
   String canonical() {
-    return instructions.stream()
-            .map(it -> it.opcode() + " " + it.operand() + it.targets())
-            .collect(Collectors.joining())
+    return instructions.stream().map(Instruction::canonical).collect(Collectors.joining())
         + handlers;
   }
 }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.comparison;
 
 import io.troupe.sharding.internal.entity.comparison.Bytecode.Instruction;
 import io.troupe.sharding.internal.entity.comparison.ClassDefinition.Method;
+import java.lang.classfile.Opcode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
@@ -55,7 +56,7 @@ final class ClassCode {
     for (Method method : methods) {
       for (Class<?> owner : family) {
         String name = FieldStore.nameOf(owner, method.name(), method.descriptor());
-        byName.computeIfAbsent(name, any -> new ArrayList<>()).add(method);
+        byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(method);
       }
     }
     this.stores = methods.stream().flatMap(FieldStore::allIn).toList();
@@ -70,7 +71,7 @@ final class ClassCode {
             ClassCode::isPrivateSetter);
     this.readByEquals =
         fieldsIn(
-            reachedFrom(methods.stream().filter(Method::isEquals), any -> true), Bytecode.GETFIELD);
+            reachedFrom(methods.stream().filter(Method::isEquals), _ -> true), Opcode.GETFIELD);
     findComputing();
     methods.stream().filter(this::isGetter).forEach(this::findKept);
   }
@@ -82,10 +83,9 @@ final class ClassCode {
         continue;
       }
       Set<Method> body = reachedFrom(Stream.of(method), ClassCode::isPrivateSetter);
-      Set<String> set = fieldsIn(body, Bytecode.PUTFIELD);
+      Set<String> set = fieldsIn(body, Opcode.PUTFIELD);
       if (!set.isEmpty()
-          && !set.containsAll(
-              fieldsIn(reachedFrom(body.stream(), any -> true), Bytecode.GETFIELD))) {
+          && !set.containsAll(fieldsIn(reachedFrom(body.stream(), _ -> true), Opcode.GETFIELD))) {
         computing.addAll(body);
         if (inGetters.contains(method)) {
           computingInGetters.addAll(body);
@@ -99,13 +99,13 @@ final class ClassCode {
    * method such as {@code approve()} looks like a getter too, but it sets constants, or counts.
    */
   private void findKept(Method getter) {
-    Set<Method> reached = reachedFrom(Stream.of(getter), any -> true);
+    Set<Method> reached = reachedFrom(Stream.of(getter), _ -> true);
     Map<String, List<FieldStore>> set =
         reached.stream()
             .filter(this::computesInGetter)
             .flatMap(FieldStore::allIn)
             .collect(Collectors.groupingBy(FieldStore::field));
-    set.keySet().retainAll(fieldsIn(reached, Bytecode.GETFIELD));
+    set.keySet().retainAll(fieldsIn(reached, Opcode.GETFIELD));
     if (set.values().stream().anyMatch(ClassCode::compute)) {
       set.keySet().stream()
           .filter(it -> it.endsWith(" Z") || compute(set.getOrDefault(it, List.of())))
@@ -179,7 +179,7 @@ final class ClassCode {
             .filter(it -> !family.contains(it))
             .flatMap(it -> METHODS.get(it).stream());
     return !Collections.disjoint(
-        fieldsIn(reachedFrom(outside, ClassCode::isPrivateSetter), Bytecode.PUTFIELD),
+        fieldsIn(reachedFrom(outside, ClassCode::isPrivateSetter), Opcode.PUTFIELD),
         namesOf(field));
   }
 
@@ -215,7 +215,7 @@ final class ClassCode {
         .flatMap(it -> byName.getOrDefault(it.group(), List.of()).stream());
   }
 
-  private static Set<String> fieldsIn(Set<Method> methods, int opcode) {
+  private static Set<String> fieldsIn(Set<Method> methods, Opcode opcode) {
     return methods.stream()
         .flatMap(it -> it.code().instructions().stream())
         .filter(it -> it.opcode() == opcode)

@@ -1,24 +1,41 @@
 package io.troupe.sharding.internal.entity.comparison;
 
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.DoubleEntry;
+import java.lang.classfile.constantpool.DynamicConstantPoolEntry;
+import java.lang.classfile.constantpool.FloatEntry;
+import java.lang.classfile.constantpool.IntegerEntry;
+import java.lang.classfile.constantpool.LongEntry;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.MethodHandleEntry;
+import java.lang.classfile.constantpool.MethodTypeEntry;
+import java.lang.classfile.constantpool.ModuleEntry;
+import java.lang.classfile.constantpool.NameAndTypeEntry;
+import java.lang.classfile.constantpool.PackageEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.constantpool.StringEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
 import java.lang.reflect.Modifier;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The fields and the code of a class, from its file (JVM specification, chapter 4). What a compiler
- * writes around them is left out: line numbers, names of variables, annotations, and the order of
- * members and constants.
+ * The fields and the code of a class, from its file. What a compiler writes around them is left
+ * out: line numbers, names of variables, annotations, and the order of members and constants.
+ * Stored digests rest on each character of {@link #canonical}, so that text never changes.
  */
 final class ClassDefinition {
-  private static final int HEADER_BYTES = 8;
 
   /** A method or a constructor. */
   record Method(int modifiers, String name, String descriptor, Bytecode code) {
@@ -39,43 +56,30 @@ final class ClassDefinition {
     }
   }
 
-  private record Attribute(String name, ByteBuffer content) {}
-
-  private record Member(
-      int modifiers, String name, String descriptor, List<Attribute> attributes) {}
-
-  /** An entry of the constant pool: a value, or the indexes of the entries that it is made of. */
-  private record Constant(int tag, String value, List<Integer> parts) {}
-
-  private final ByteBuffer in;
-  private final Constant[] constants;
-  private final List<List<Integer>> bootstraps = new ArrayList<>();
   private final List<String> lines = new ArrayList<>();
   private final List<Method> methods = new ArrayList<>();
 
-  private ClassDefinition(byte[] file) throws IOException {
-    this.in = ByteBuffer.wrap(file).position(HEADER_BYTES);
-    this.constants = new Constant[in.getChar()];
-    for (int index = 1; index < constants.length; index++) {
-      constants[index] = readConstant();
-      index += constants[index].tag() == 5 || constants[index].tag() == 6 ? 1 : 0; // has two places
-    }
+  private ClassDefinition(ClassModel model) {
     lines.add(
-        "class %s %s %s".formatted((int) in.getChar(), text(in.getChar()), text(in.getChar())));
-    readIndexes(in).forEach(parent -> lines.add("implements " + text(parent)));
-    List<Member> fields = readMembers();
-    List<Member> code = readMembers();
-    find("BootstrapMethods", readAttributes()).ifPresent(this::readBootstraps);
-    fields.forEach(this::addField);
-    code.forEach(this::addMethod);
+        "class %s %s %s"
+            .formatted(
+                model.flags().flagsMask(),
+                textOf(model.thisClass()),
+                model.superclass().map(ClassDefinition::textOf).orElse("")));
+    model.interfaces().forEach(parent -> lines.add("implements " + textOf(parent)));
+    model.fields().forEach(this::addField);
+    model.methods().forEach(this::addMethod);
   }
 
-  /** Returns empty if the class has no file, or one of an unknown format. */
+  /** Returns empty if the class has no file, or one that this JDK cannot read. */
   static Optional<ClassDefinition> of(Class<?> type) {
+    return fileOf(type).flatMap(ClassDefinition::parse);
+  }
+
+  static Optional<ClassDefinition> parse(byte[] file) {
     try {
-      Optional<byte[]> file = fileOf(type);
-      return file.isEmpty() ? Optional.empty() : Optional.of(new ClassDefinition(file.get()));
-    } catch (IOException unknownFormat) {
+      return Optional.of(new ClassDefinition(ClassFile.of().parse(file)));
+    } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
   }
@@ -98,101 +102,54 @@ final class ClassDefinition {
     return lines.stream().sorted().collect(Collectors.joining("\n"));
   }
 
-  private Constant readConstant() throws IOException {
-    int tag = in.get();
-    return switch (tag) {
-      case 1 -> new Constant(tag, readText(), List.of());
-      case 3, 4 -> new Constant(tag, tag + "#" + in.getInt(), List.of());
-      case 5, 6 -> new Constant(tag, tag + "#" + in.getLong(), List.of());
-      case 7, 16, 19, 20 -> new Constant(tag, "", List.of((int) in.getChar()));
-      case 8 -> new Constant(tag, "\"", List.of((int) in.getChar()));
-      case 9, 10, 11, 12, 17, 18 ->
-          new Constant(tag, "", List.of((int) in.getChar(), (int) in.getChar()));
-      case 15 -> new Constant(tag, in.get() + "&", List.of((int) in.getChar()));
-      default -> throw new IOException("a constant has the unknown tag " + tag);
+  /** Returns a constant without indexes. A member is {@code OWNER NAME DESCRIPTOR}. */
+  static String textOf(PoolEntry constant) {
+    return switch (constant) {
+      case Utf8Entry it -> it.stringValue();
+      case IntegerEntry it -> it.tag() + "#" + it.intValue();
+      case FloatEntry it -> it.tag() + "#" + Float.floatToRawIntBits(it.floatValue());
+      case LongEntry it -> it.tag() + "#" + it.longValue();
+      case DoubleEntry it -> it.tag() + "#" + Double.doubleToRawLongBits(it.doubleValue());
+      case StringEntry it -> '"' + it.stringValue();
+      case ClassEntry it -> it.asInternalName();
+      case ModuleEntry it -> textOf(it.name());
+      case PackageEntry it -> textOf(it.name());
+      case MethodTypeEntry it -> textOf(it.descriptor());
+      case MethodHandleEntry it -> it.kind() + "&" + textOf(it.reference());
+      case NameAndTypeEntry it -> textOf(it.name()) + " " + textOf(it.type());
+      case MemberRefEntry it -> textOf(it.owner()) + " " + textOf(it.nameAndType());
+      case DynamicConstantPoolEntry it ->
+          Stream.concat(
+                  Stream.of(it.nameAndType(), it.bootstrap().bootstrapMethod()),
+                  it.bootstrap().arguments().stream())
+              .map(ClassDefinition::textOf)
+              .collect(Collectors.joining(" "));
     };
   }
 
-  private String readText() throws IOException {
-    int start = in.position();
-    int bytes = Character.BYTES + in.getChar();
-    in.position(start + bytes);
-    return DataInputStream.readUTF(
-        new DataInputStream(new ByteArrayInputStream(in.array(), start, bytes)));
+  private void addField(FieldModel field) {
+    add(
+        textOf(field.fieldName()),
+        textOf(field.fieldType()),
+        field.flags().flagsMask(),
+        field
+            .findAttribute(Attributes.constantValue())
+            .map(it -> textOf(it.constant()))
+            .orElse(""));
   }
 
-  /** Returns a constant without indexes. A member is {@code OWNER NAME DESCRIPTOR}. */
-  private String text(int index) {
-    if (index == 0) {
-      return "";
-    }
-    Constant constant = constants[index];
-    List<Integer> parts = new ArrayList<>(constant.parts());
-    if (constant.tag() == 17
-        || constant.tag() == 18) { // begins with the index of a bootstrap method
-      int bootstrap = parts.removeFirst();
-      parts.addAll(bootstraps.get(bootstrap));
-    }
-    return constant.value() + parts.stream().map(this::text).collect(Collectors.joining(" "));
+  private void addMethod(MethodModel model) {
+    Method method =
+        new Method(
+            model.flags().flagsMask(),
+            textOf(model.methodName()),
+            textOf(model.methodType()),
+            model.findAttribute(Attributes.code()).map(Bytecode::of).orElse(Bytecode.NONE));
+    methods.add(method);
+    add(method.name(), method.descriptor(), method.modifiers(), method.code().canonical());
   }
 
-  private static List<Integer> readIndexes(ByteBuffer from) {
-    List<Integer> indexes = new ArrayList<>();
-    for (int count = from.getChar(); count > 0; count--) {
-      indexes.add((int) from.getChar());
-    }
-    return indexes;
-  }
-
-  private List<Member> readMembers() {
-    List<Member> members = new ArrayList<>();
-    for (int count = in.getChar(); count > 0; count--) {
-      members.add(
-          new Member(in.getChar(), text(in.getChar()), text(in.getChar()), readAttributes()));
-    }
-    return members;
-  }
-
-  private List<Attribute> readAttributes() {
-    List<Attribute> attributes = new ArrayList<>();
-    for (int count = in.getChar(); count > 0; count--) {
-      String name = text(in.getChar());
-      int bytes = in.getInt();
-      attributes.add(new Attribute(name, in.slice(in.position(), bytes)));
-      in.position(in.position() + bytes);
-    }
-    return attributes;
-  }
-
-  private static Optional<ByteBuffer> find(String name, List<Attribute> attributes) {
-    return attributes.stream()
-        .filter(it -> it.name().equals(name))
-        .map(Attribute::content)
-        .findAny();
-  }
-
-  private void readBootstraps(ByteBuffer from) {
-    for (int count = from.getChar(); count > 0; count--) {
-      List<Integer> call = new ArrayList<>(List.of((int) from.getChar()));
-      call.addAll(readIndexes(from));
-      bootstraps.add(call);
-    }
-  }
-
-  private void addField(Member field) {
-    add(field, find("ConstantValue", field.attributes()).map(it -> text(it.getChar())).orElse(""));
-  }
-
-  private void addMethod(Member method) {
-    Bytecode code =
-        find("Code", method.attributes())
-            .map(it -> Bytecode.read(it, this::text))
-            .orElse(Bytecode.NONE);
-    methods.add(new Method(method.modifiers(), method.name(), method.descriptor(), code));
-    add(method, code.canonical());
-  }
-
-  private void add(Member member, String content) {
-    lines.add(member.name() + " " + member.descriptor() + " " + member.modifiers() + " " + content);
+  private void add(String name, String descriptor, int modifiers, String content) {
+    lines.add(name + " " + descriptor + " " + modifiers + " " + content);
   }
 }

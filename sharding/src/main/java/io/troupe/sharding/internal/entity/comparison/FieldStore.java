@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.comparison;
 
 import io.troupe.sharding.internal.entity.comparison.Bytecode.Instruction;
 import io.troupe.sharding.internal.entity.comparison.ClassDefinition.Method;
+import java.lang.classfile.Opcode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -12,7 +13,7 @@ record FieldStore(Method method, int index) {
   static Stream<FieldStore> allIn(Method method) {
     return IntStream.range(0, method.code().instructions().size())
         .mapToObj(i -> new FieldStore(method, i))
-        .filter(it -> it.before(0).opcode() == Bytecode.PUTFIELD);
+        .filter(it -> it.before(0).opcode() == Opcode.PUTFIELD);
   }
 
   /** Returns a member as the code of a class names it. */
@@ -43,9 +44,9 @@ record FieldStore(Method method, int index) {
   boolean accumulates() {
     for (int steps = 1; steps < index - 1 && before(steps).targets().isEmpty(); steps++) {
       if (before(steps).reads(field())) {
-        return before(steps + 2).opcode() == Bytecode.ALOAD_0
-            && (before(steps + 1).opcode() == Bytecode.ALOAD_0
-                || before(steps + 1).opcode() == Bytecode.DUP);
+        return before(steps + 2).opcode() == Opcode.ALOAD_0
+            && (before(steps + 1).opcode() == Opcode.ALOAD_0
+                || before(steps + 1).opcode() == Opcode.DUP);
       }
     }
     return false;
@@ -67,18 +68,18 @@ record FieldStore(Method method, int index) {
       steps++;
     }
     Instruction first = before(steps - 1);
-    return before(steps).opcode() == Bytecode.ALOAD_0
+    return before(steps).opcode() == Opcode.ALOAD_0
         && (steps == index || !before(steps + 1).loadsVariable())
         && (first.pushesConstant()
-            || (first.opcode() == Bytecode.NEW && method.isConstructor())
-            || (first.opcode() == Bytecode.INVOKESTATIC && first.operand().contains(" ()")));
+            || (first.opcode() == Opcode.NEW && method.isConstructor())
+            || (first.opcode() == Opcode.INVOKESTATIC && first.operand().contains(" ()")));
   }
 
   /** Returns the text or the enum constant of a store like {@code if (field == null) field = X}. */
   Optional<Object> defaultOf(Class<?> type) {
     if (!before(4).reads(field())
-        || before(3).opcode() != Bytecode.IFNONNULL
-        || before(2).opcode() != Bytecode.ALOAD_0) {
+        || before(3).opcode() != Opcode.IFNONNULL
+        || before(2).opcode() != Opcode.ALOAD_0) {
       return Optional.empty();
     }
     String operand = before(1).operand();

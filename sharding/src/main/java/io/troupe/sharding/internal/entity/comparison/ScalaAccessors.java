@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.comparison;
 
 import io.troupe.sharding.internal.entity.comparison.Bytecode.Instruction;
 import io.troupe.sharding.internal.entity.comparison.ClassDefinition.Method;
+import java.lang.classfile.Opcode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ final class ScalaAccessors {
           || (method.isPrivate()
               && !method.hasParameters()
               && code.size() == 3
-              && code.get(1).opcode() == Bytecode.GETFIELD)) {
+              && code.get(1).opcode() == Opcode.GETFIELD)) {
         accesses.put(
             FieldStore.nameOf(type, method.name(), method.descriptor()), code.get(code.size() - 2));
       }
@@ -32,7 +33,7 @@ final class ScalaAccessors {
     return method.isPrivate()
         && method.name().endsWith("_$eq")
         && code.size() == 4
-        && code.get(2).opcode() == Bytecode.PUTFIELD;
+        && code.get(2).opcode() == Opcode.PUTFIELD;
   }
 
   private static Method with(Map<String, Instruction> accesses, Method method) {
