@@ -102,20 +102,9 @@ public final class CallPolicy {
   /**
    * Returns this policy with the time after which an attempt has failed.
    *
-   * <p>The stage of that attempt is cancelled once no call can use it. Each node learns from the
-   * first attempt that follows a timeout whether the function shares its stages:
-   *
-   * <ul>
-   *   <li>Until the function has had such an attempt, a stage that has timed out is cancelled when
-   *       the call ends, or when its next attempt does not return that stage; at the latest a
-   *       minute after that attempt is due.
-   *   <li>If the function has returned another stage to such an attempt, or has thrown, a stage is
-   *       cancelled at the timeout.
-   *   <li>If the function has ever returned one incomplete stage twice, a stage is cancelled when
-   *       the call ends, or when its next attempt does not return that stage.
-   * </ul>
-   *
-   * <p>A node keeps up to 10,000 stages of a kind for their next attempts, each for at most a day.
+   * <p>The timeout does not cancel the stage of that attempt, as the next attempt may return that
+   * stage again: see {@link DurableCall.Function}. A node keeps up to 10,000 stages of a kind for
+   * their next attempts, and beyond that cancels the oldest.
    *
    * @param time 1 ms to 1 hour
    */

@@ -30,10 +30,10 @@ public final class DurableCall<Q, R> {
   /**
    * Carries out one attempt of a call. It runs on a thread of its own, and may block: at the {@link
    * CallPolicy#timeout(Duration) timeout} or when the call is cancelled, that thread is
-   * interrupted. The stage is cancelled when the call has ended or a later attempt has not returned
-   * that stage, unless another call has it. So attempts and calls may share a stage. Once a
-   * function has shown that it shares none, its stages are cancelled at the timeout. Any failure
-   * but a {@link FinalFailure} leads to another attempt.
+   * interrupted. The stage is cancelled when its call ends, or when the next attempt returns
+   * another stage or throws, unless another call holds it. So attempts and calls may share a stage.
+   * On one node, a call also ends when that node stops leading its shard. Any failure but a {@link
+   * FinalFailure} leads to another attempt.
    *
    * @param <Q> the request
    * @param <R> the result

@@ -5,12 +5,10 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.StoreListener;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -116,11 +114,10 @@ final class CallProvider {
         underWay.values().stream()
             .filter(it -> it.call().kind == kind && it.process().equals(process))
             .toList();
-    Set<CallKind> withOwnStages = Objects.requireNonNull(timeouts.get(process)).kindsWithOwnStages;
-    if (withOwnStages.contains(kind) && open.size() > CallKind.AT_ONCE) {
-      world.fail("I85", "%s keeps %d stages of %s".formatted(process.node(), open.size(), kind));
-    } else if (open.stream().filter(it -> it.call().equals(call)).count() > 1) {
-      withOwnStages.add(kind);
+    if (open.stream().filter(it -> it.call().equals(call)).count() > 2) {
+      world.fail(
+          "I85",
+          "%s keeps the stages of two earlier attempts of %s".formatted(process.node(), call));
     }
     // A stage may outlive its timeout, so only those since the last timeout are surely under way.
     long count = open.stream().filter(it -> it.timeoutsBefore() == timeoutsNow).count();
@@ -134,9 +131,6 @@ final class CallProvider {
   /** Counts the timeouts of one process, by their kinds. */
   private static final class Timeouts implements StoreListener {
     private final Map<String, Long> counts = new HashMap<>();
-
-    /** An attempt of these has got a new stage while the stage before it was open. */
-    private final Set<CallKind> kindsWithOwnStages = new HashSet<>();
 
     private Timeouts(NodeProcess process) {
       StoreNode.get(process.system()).run().measurements().addListener(this);

@@ -28,7 +28,7 @@ class CallEndsTest extends CallSteps {
       CallPolicy.backoff(ofSeconds(1), ofMinutes(10)).timeout(ofSeconds(2));
 
   @Test
-  void a_timeout_and_a_cancellation_cancel_the_stage_and_free_its_room() {
+  void a_timeout_and_a_cancellation_free_the_room_of_an_attempt() {
     payers.startWithAsks(POLICY.atOnce(1));
     List<CompletableFuture<Object>> stages = new ArrayList<>();
     payers.provider =

@@ -8,9 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Payers.Attempt;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -77,6 +80,34 @@ class CallLeadersTest extends CallSteps {
       answer.complete("paid");
       world.pass(ofSeconds(10));
     });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10})
+  void a_former_leader_cancels_the_stages_of_its_shard_at_their_timeouts_or_at_once(
+      int timeoutSeconds) {
+    startAndSpread(
+        CallPolicy.backoff(ofSeconds(60), ofSeconds(60)).timeout(ofSeconds(timeoutSeconds)));
+    Map<String, CompletableFuture<Object>> first = new HashMap<>();
+    payers.provider =
+        request -> {
+          CompletableFuture<Object> stage = new CompletableFuture<>();
+          first.putIfAbsent(request, stage);
+          return stage;
+        };
+    IDS.forEach(id -> payers.charge(id, id));
+    world.pass(ofSeconds(2));
+    assertThat(first.values()).hasSameSizeAs(IDS).noneMatch(CompletableFuture::isDone);
+
+    Shard shard = handOver();
+    world.pass(ofSeconds(10));
+
+    Shards shards = world.store(0).shards().placedNow().orElseThrow();
+    assertThat(first.values()).anyMatch(CompletableFuture::isCancelled);
+    first.forEach((id, stage) ->
+        assertThat(stage.isCancelled())
+            .as(id)
+            .isEqualTo(shards.numberOf("Payer|" + id) == shard.number()));
   }
 
   @Test

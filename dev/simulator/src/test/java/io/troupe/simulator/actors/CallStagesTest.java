@@ -29,7 +29,7 @@ class CallStagesTest extends CallSteps {
     payers.provider =
         request -> {
           stages.add(new CompletableFuture<>());
-          return stages.get(stages.size() - 1);
+          return stages.getLast();
         };
   }
 
@@ -137,28 +137,31 @@ class CallStagesTest extends CallSteps {
   }
 
   @Test
-  void once_a_function_has_returned_another_stage_all_its_stages_are_cancelled_at_their_timeouts() {
+  void a_timeout_cancels_no_stage_also_if_each_attempt_has_a_stage_of_its_own() {
     startWithStagesOfTheirOwn(
         CallPolicy.backoff(ofSeconds(20), ofSeconds(20)).timeout(ofSeconds(1)));
     payers.charge("anna", "card");
     world.pass(ofSeconds(9));
     payers.charge("ben", "card");
-    world.await("the first call has no second attempt", () -> stages.size() == 3);
-    world.pass(ofMillis(100));
-    assertThat(cancelled()).containsExactly(true, true, false);
 
-    world.pass(ofMillis(1_100));
-    assertThat(cancelled()).containsExactly(true, true, true);
+    world.await("the first call has no second attempt", () -> stages.size() == 3);
+    world.pass(ofSeconds(2));
+
+    assertThat(cancelled()).containsExactly(true, false, false);
   }
 
   @Test
-  void a_stage_is_cancelled_if_the_next_attempt_does_not_come_on_this_node() {
+  void a_paused_call_keeps_its_stage_until_its_next_attempt() {
     startWithStagesOfTheirOwn(POLICY);
     payers.charge("anna", "card");
     world.pass(ofMillis(500));
     world.get(payers.admin().pauseAllCalls());
     world.pass(ofSeconds(65));
+    assertThat(cancelled()).containsExactly(false);
 
-    assertThat(cancelled()).containsExactly(true);
+    world.get(payers.admin().resumeAllCalls());
+    world.pass(ofMillis(500));
+
+    assertThat(cancelled()).containsExactly(true, false);
   }
 }

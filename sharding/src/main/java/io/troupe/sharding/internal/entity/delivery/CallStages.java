@@ -1,78 +1,55 @@
 package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.sharding.internal.proto.rows.Delivery;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiFunction;
-import org.apache.pekko.actor.Cancellable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels the stages that the functions of calls have returned, once no call on this node can use
- * them. A function may return one stage to several attempts or calls, and only a next attempt shows
- * whether it does. So a stage that has timed out waits for the next attempt of its call, unless the
- * function has shown that each attempt has a stage of its own. A cancellation runs users' code, on
- * a thread of calls and outside the lock. Thread-safe.
+ * Cancels the stages that the functions of calls have returned. A stage is cancelled when its call
+ * ends on this node, or when the call's next attempt returns another stage, unless another call
+ * holds it. A cancellation runs users' code, on a thread of calls and outside the lock.
+ * Thread-safe.
  */
 final class CallStages {
-  /** A next attempt may be so late. It never comes if the shard has another leader by then. */
-  private static final Duration LATENESS = Duration.ofMinutes(1);
-
-  /** A scheduler refuses a delay of many months. */
-  private static final Duration LONGEST_WAIT = Duration.ofDays(1);
-
-  /** So many stages of a kind may wait for their next attempts. */
+  /** So many calls of a kind may hold a stage between two attempts. The oldest then lets go. */
   private static final int MAX_WAITING = 10_000;
-
-  /** The use of stages that a function has shown on this node. */
-  private enum Sharing {
-    UNKNOWN,
-    /** An attempt has not got the incomplete stage of the attempt before it. */
-    OWN_STAGES,
-    /** An incomplete stage was returned twice. This outweighs all later evidence. */
-    SHARED_STAGES
-  }
 
   /** The holds of one kind of call. */
   private static final class Kind {
     /** Those that wait for a next attempt, the oldest first. */
-    private final Set<Hold> waiting = new LinkedHashSet<>();
+    private final SequencedSet<Hold> waiting = new LinkedHashSet<>();
 
-    private Sharing sharing = Sharing.UNKNOWN;
-
-    /** Whether a thread cancels the waiting stages that are unwanted. */
+    /** Whether a thread cancels the waiting stages of calls that have ended. */
     private boolean isSweeping;
   }
 
   private final Executor threads;
-  private final BiFunction<Duration, Runnable, Cancellable> scheduler;
   private final Map<String, Kind> kinds = new ConcurrentHashMap<>();
 
-  // Guarded by this, as are the fields of kinds and holds. A hold is here while its attempt has a
-  // turn, or while it waits.
+  // Guarded by this, as are the fields of kinds and holds. A hold is here while it has a stage.
   private final Map<Long, Hold> byCall = new HashMap<>();
   private final IdentityHashMap<CompletionStage<?>, Integer> holdCounts = new IdentityHashMap<>();
 
-  CallStages(Executor threads, BiFunction<Duration, Runnable, Cancellable> scheduler) {
+  CallStages(Executor threads) {
     this.threads = threads;
-    this.scheduler = scheduler;
   }
 
   /** Returns the hold of a new attempt, which has no stage yet. */
-  Hold newHold(Delivery call) {
+  Hold newHold(Delivery call, int shard) {
     return new Hold(
         call.getId().getNumber(),
-        kinds.computeIfAbsent(call.getCall().getKind(), any -> new Kind()));
+        shard,
+        kinds.computeIfAbsent(call.getCall().getKind(), _ -> new Kind()));
   }
 
   /** Has the stage of a call released soon. Runs no users' code. */
@@ -82,25 +59,41 @@ final class CallStages {
       hold = byCall.get(number);
     }
     if (hold != null) {
-      hold.cancelSoon();
+      hold.callEnded();
     }
+  }
+
+  /** Does the same for all calls of a shard that this node has stopped leading. */
+  void leadEnded(int shard) {
+    List<Hold> holds;
+    synchronized (this) {
+      holds =
+          kinds.values().stream()
+              .flatMap(kind -> kind.waiting.stream())
+              .filter(hold -> hold.shard == shard)
+              .toList();
+    }
+    holds.forEach(Hold::callEnded);
   }
 
   /** One attempt's claim on the stage that its function has returned. */
   final class Hold {
     private final long call;
+    private final int shard;
     private final Kind kind;
     private @Nullable CompletionStage<?> stage;
     private boolean isComplete;
-    private boolean isUnwanted;
+    private boolean isKept;
+    private boolean hasCallEnded;
 
-    // Set at the timeout.
-    private @Nullable Duration pause;
-    private @Nullable Cancellable expiry;
-
-    private Hold(long call, Kind kind) {
+    private Hold(long call, int shard, Kind kind) {
       this.call = call;
+      this.shard = shard;
       this.kind = kind;
+    }
+
+    int shard() {
+      return shard;
     }
 
     /**
@@ -108,7 +101,6 @@ final class CallStages {
      *
      * @param returned null if the function has thrown
      */
-    @SuppressWarnings("ReferenceEquality") // asks whether the stage is shared
     void take(@Nullable CompletionStage<?> returned) {
       List<CompletionStage<?>> unused = new ArrayList<>();
       synchronized (CallStages.this) {
@@ -116,17 +108,10 @@ final class CallStages {
         if (returned != null && !isComplete) {
           stage = returned;
           byCall.put(call, this);
-          if (holdCounts.merge(returned, 1, Integer::sum) > 1) {
-            kind.sharing = Sharing.SHARED_STAGES;
-          }
+          holdCounts.merge(returned, 1, Integer::sum);
         }
         if (earlier != null) {
-          boolean isOther = earlier.stage != returned;
           earlier.drop(unused);
-          if (isOther && kind.sharing == Sharing.UNKNOWN) {
-            kind.sharing = Sharing.OWN_STAGES;
-            List.copyOf(kind.waiting).forEach(hold -> hold.drop(unused));
-          }
         }
       }
       cancel(unused);
@@ -139,14 +124,10 @@ final class CallStages {
       }
     }
 
-    /**
-     * Has {@link #release} keep the stage, if the function may return it again.
-     *
-     * @param pause the time until the next attempt is due
-     */
-    void keepForNextAttempt(Duration pause) {
+    /** Has {@link #release} keep the stage, as the function may return it again. */
+    void keepForNextAttempt() {
       synchronized (CallStages.this) {
-        this.pause = pause.compareTo(LONGEST_WAIT) < 0 ? pause : LONGEST_WAIT;
+        isKept = true;
       }
     }
 
@@ -154,38 +135,25 @@ final class CallStages {
     void release() {
       List<CompletionStage<?>> unused = new ArrayList<>();
       synchronized (CallStages.this) {
-        if (pause == null || isUnwanted || stage == null || kind.sharing == Sharing.OWN_STAGES) {
+        if (!isKept || hasCallEnded || stage == null) {
           drop(unused);
         } else {
           kind.waiting.add(this);
-          expiry = scheduler.apply(pause.plus(LATENESS), this::expire);
           if (kind.waiting.size() > MAX_WAITING) {
-            Hold oldest = kind.waiting.iterator().next();
-            oldest.drop(oldest.mayBeAskedFor() ? new ArrayList<>() : unused);
+            kind.waiting.getFirst().drop(unused);
           }
         }
       }
       cancel(unused);
     }
 
-    /** Such a stage is forgotten without a cancellation, which would fail its call for good. */
-    private boolean mayBeAskedFor() {
-      return kind.sharing == Sharing.SHARED_STAGES && !isUnwanted;
-    }
-
-    private void expire() {
+    /**
+     * Has the stage released soon, or when its attempt is aborted. One thread serves a kind, so a
+     * cancellation that blocks cannot use up the threads.
+     */
+    void callEnded() {
       synchronized (CallStages.this) {
-        if (mayBeAskedFor()) {
-          drop(new ArrayList<>());
-        }
-      }
-      cancelSoon();
-    }
-
-    /** One thread serves a kind, so a cancellation that blocks cannot use up the threads. */
-    private void cancelSoon() {
-      synchronized (CallStages.this) {
-        isUnwanted = true;
+        hasCallEnded = true;
         if (!kind.waiting.contains(this) || kind.isSweeping) {
           return;
         }
@@ -193,9 +161,9 @@ final class CallStages {
       }
       try {
         threads.execute(() -> sweep(kind));
-      } catch (RejectedExecutionException | OutOfMemoryError noThread) {
+      } catch (RejectedExecutionException | OutOfMemoryError _) {
         synchronized (CallStages.this) {
-          kind.isSweeping = false; // the next sweep finds this hold
+          kind.isSweeping = false; // there is no thread, and the next sweep finds this hold
         }
       }
     }
@@ -205,16 +173,12 @@ final class CallStages {
       if (stage == null) {
         return;
       }
-      if (holdCounts.computeIfPresent(stage, (same, count) -> count == 1 ? null : count - 1)
-          == null) {
+      if (holdCounts.computeIfPresent(stage, (_, count) -> count == 1 ? null : count - 1) == null) {
         unused.add(stage);
       }
       stage = null;
       byCall.remove(call, this);
       kind.waiting.remove(this);
-      if (expiry != null) {
-        expiry.cancel();
-      }
     }
   }
 
@@ -223,7 +187,7 @@ final class CallStages {
     while (goesOn) {
       List<CompletionStage<?>> unused = new ArrayList<>();
       synchronized (this) {
-        kind.waiting.stream().filter(it -> it.isUnwanted).toList().forEach(it -> it.drop(unused));
+        kind.waiting.stream().filter(it -> it.hasCallEnded).toList().forEach(it -> it.drop(unused));
         goesOn = !unused.isEmpty();
         kind.isSweeping = goesOn;
       }
@@ -235,7 +199,7 @@ final class CallStages {
     for (CompletionStage<?> stage : stages) {
       try {
         stage.toCompletableFuture().cancel(true);
-      } catch (Throwable thrown) {
+      } catch (Throwable _) {
         // Not every stage can be cancelled. Its result is ignored all the same.
       }
     }

@@ -17,7 +17,6 @@ import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -56,8 +55,8 @@ public final class NodeCalls {
   private final Map<String, CallTurns> turns = new TreeMap<>();
   private final Map<Shard, CallHandOver> handOvers = new HashMap<>();
 
-  /** The numbers of the calls whose attempts have a turn, also from an earlier term. */
-  private final Set<Long> running = new HashSet<>();
+  /** The attempts that have a turn, also from an earlier term, by the numbers of their calls. */
+  private final Map<Long, CallStages.Hold> running = new HashMap<>();
 
   private final Set<ShardCalls> led = new LinkedHashSet<>();
   private final FirstStackTraces traces = new FirstStackTraces();
@@ -73,7 +72,7 @@ public final class NodeCalls {
     this.codec = new PayloadCodec(system.classicSystem());
     Surroundings surroundings = ReplicaHost.get(system).surroundings();
     this.threads = surroundings.executorOfCalls().orElseGet(() -> CallThreads.of(system));
-    this.stages = new CallStages(threads, work::schedule);
+    this.stages = new CallStages(threads);
     this.drain = new CallDrain(run.clock(), this::heldKindsChanged);
     work.finishWith(
         left -> drain.advance(led.stream().flatMap(ShardCalls::unfinished).toList(), left));
@@ -136,7 +135,7 @@ public final class NodeCalls {
             codec,
             run::currentMillis,
             () -> false,
-            stages.newHold(call),
+            stages.newHold(call, /* shard= */ -1),
             traces);
     CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
     trial.begin(answer);
@@ -170,12 +169,19 @@ public final class NodeCalls {
     led.add(shard);
   }
 
-  void removeLed(ShardCalls shard) {
+  /** The calls of the shard have ended on this node. Attempts that are under way go on. */
+  void removeLed(ShardCalls shard, int number) {
     led.remove(shard);
+    running.values().stream()
+        .filter(it -> it.shard() == number)
+        .forEach(CallStages.Hold::callEnded);
+    stages.leadEnded(number);
   }
 
-  CallStages stages() {
-    return stages;
+  /** A function that still blocks may return its stage later, so its attempt is told too. */
+  void callEnded(long number) {
+    Optional.ofNullable(running.get(number)).ifPresent(CallStages.Hold::callEnded);
+    stages.callEnded(number);
   }
 
   CallDrain drain() {
@@ -217,7 +223,11 @@ public final class NodeCalls {
    * @return what cancels the attempt, which then has no result
    */
   Runnable attempt(
-      Delivery call, CallTurns.Turn turn, CallLease lease, Consumer<CallResult> onResult) {
+      Delivery call,
+      int shard,
+      CallTurns.Turn turn,
+      CallLease lease,
+      Consumer<CallResult> onResult) {
     boolean isEnding = turn.purpose() == CallTurns.Purpose.ENDING;
     Optional<CallResult> known = resultWithoutCode(call, isEnding);
     if (known.isPresent()) {
@@ -227,7 +237,7 @@ public final class NodeCalls {
       onResult.accept(known.get());
       return () -> {};
     }
-    return new Running(call, turn, onResult).start(isEnding, lease);
+    return new Running(call, shard, turn, onResult).start(isEnding, lease);
   }
 
   private void measure(Delivery call, boolean isEnding, CallResult result, long nanos) {
@@ -267,7 +277,7 @@ public final class NodeCalls {
     } else if (call.getCall().getAwaitsOutcome() && outcomesOf(call).isEmpty()) {
       access.usedTypes().of(type).asked();
       return Optional.of(whyNoOnResult(call));
-    } else if (!isEnding && running.contains(call.getId().getNumber())) {
+    } else if (!isEnding && running.containsKey(call.getId().getNumber())) {
       return Optional.of("its function has not returned from an earlier attempt");
     }
     return Optional.empty();
@@ -291,12 +301,12 @@ public final class NodeCalls {
     private @Nullable Cancellable timeout;
     private boolean isEnding;
 
-    private Running(Delivery call, CallTurns.Turn turn, Consumer<CallResult> onResult) {
+    private Running(Delivery call, int shard, CallTurns.Turn turn, Consumer<CallResult> onResult) {
       this.call = call;
       this.turn = turn;
       this.onResult = onResult;
       this.policy = policyOf(call.getCall().getKind());
-      this.hold = stages.newHold(call);
+      this.hold = stages.newHold(call, shard);
     }
 
     private Runnable start(boolean endsCall, CallLease lease) {
@@ -320,7 +330,7 @@ public final class NodeCalls {
               result -> work.execute(() -> onEnd(result)),
               () -> work.execute(this::onLateReturn));
       if (!isEnding) {
-        running.add(call.getId().getNumber());
+        running.put(call.getId().getNumber(), hold);
       }
       Duration time = isEnding ? UNSERVED.timeout() : policy.timeout();
       Cancellable alarm = work.schedule(time, () -> onTimeout(attempt, time));
@@ -347,7 +357,7 @@ public final class NodeCalls {
     private void onTimeout(CallAttempt attempt, Duration time) {
       long now = run.currentMillis();
       if (!asksEntities(call.getCall().getKind())) { // no two asks share a stage
-        hold.keepForNextAttempt(Duration.ofMillis(CallTimes.afterFailure(call, policy, now) - now));
+        hold.keepForNextAttempt();
       }
       CallAttempt.AtAbort found = attempt.abort();
       if (found == CallAttempt.AtAbort.ENDED) {

@@ -120,7 +120,7 @@ final class ShardCalls implements CallTurns.Sender {
   /** Takes a call that has ended, or whose outcome is stored. */
   void closed(Delivery call) {
     forget(call);
-    node.stages().callEnded(call.getId().getNumber());
+    node.callEnded(call.getId().getNumber());
   }
 
   private void forget(Delivery call) {
@@ -222,7 +222,7 @@ final class ShardCalls implements CallTurns.Sender {
   }
 
   void end() {
-    node.removeLed(this);
+    node.removeLed(this, lead.shard().number());
     lease.drop();
     if (handOver != null) {
       handOver.watch(null);
@@ -279,7 +279,9 @@ final class ShardCalls implements CallTurns.Sender {
         && !isHandingOver()
         && !isPaused(call.queue())
         && !isHeld(call.queue())) {
-      call.run(() -> node.attempt(whole, turn, lease, result -> onResult(call, result)));
+      call.run(() ->
+          node.attempt(
+              whole, lead.shard().number(), turn, lease, result -> onResult(call, result)));
     } else {
       refresh();
       onResult(call, new CallResult.NotBegun());
