@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  * supervisor; where Pekko Cluster runs, tells the gateway of its members.
  */
 final class NodeActor extends AbstractBehavior<NodeCommand> {
+  static final String NAME = "troupe";
+  static final String GATEWAY = "gateway";
+
   private static final Logger LOG = LoggerFactory.getLogger(NodeActor.class);
 
   /** Makes the gateway's setup, given who is to be told of a duplicate of this node. */
@@ -44,7 +47,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
     ActorRef<NodeCommand> self = context.getSelf();
     GatewaySetup setup = plan.setup(address -> self.tell(new NodeCommand.DuplicateFound(address)));
     this.gatewayActor =
-        context.spawn(GatewayActor.create(setup, gateway), "gateway", TroupeDispatcher.SELECTOR);
+        context.spawn(GatewayActor.create(setup, gateway), GATEWAY, TroupeDispatcher.SELECTOR);
     this.supervisor =
         context.spawn(
             SupervisorActor.create(setup.self(), setup.surroundings()::nanoTime),

@@ -12,6 +12,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /** The messages to the root of Troupe in an ActorSystem. */
 sealed interface NodeCommand {
+  /** The first message to a root that has made the {@link OlderNodeCheck}. */
+  record Run(NodeActor.GatewayPlan gateway) implements NodeCommand {}
+
   /** Starts this node's actors of a group, a synod or registers; each is started once. */
   record Start(Addressee id, Plan plan) implements NodeCommand {}
 

@@ -15,6 +15,7 @@ import io.troupe.actors.internal.transport.GatewaySetup;
 import io.troupe.actors.internal.transport.Identity;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.NodeLevel;
+import io.troupe.actors.internal.transport.OlderNodeProbe;
 import io.troupe.actors.internal.transport.PeerFile;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
@@ -35,8 +36,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -50,6 +53,7 @@ import org.slf4j.LoggerFactory;
 final class NodeStart {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
   static final String INCARNATION = "incarnation";
+  private static final String PEERS = "peers";
 
   /**
    * If the clock was set back, a run skips so many numbers, which the {@link ReplicaIncarnations}
@@ -111,18 +115,25 @@ final class NodeStart {
             settings.modules(),
             settings.fileAccess().problem(directory.path()))
         .ifPresent(LOG::warn);
+    boolean hasRun = Files.exists(directory.resolve(INCARNATION));
     // A node that ran before may have older clients, which greet it only after some seek intervals.
     Duration delay =
-        Files.exists(directory.resolve(INCARNATION))
-            ? settings.gateway().seekInterval().multipliedBy(10)
+        hasRun
+            ? settings.gateway().seekInterval().multipliedBy(OlderNodeProbe.ROUNDS)
             : Duration.ZERO;
     NodeLevel level =
         new NodeLevel(self, directory, settings.maxLevel(), met, surroundings::nanoTime, delay);
-    level.require(Compatibility.OLDEST);
+    ActorRef<NodeCommand> root = null;
     long incarnation;
     LeaseFile leaseFile;
     Witness witness;
     try {
+      if (hasRun && level.level() < Compatibility.OLDEST && system.address().hasGlobalScope()) {
+        Identity lastRun =
+            new Identity(system.name(), self, directory.id(), isGuest, lastIncarnation(directory));
+        root = refuseBesideOlderNodes(lastRun, directory, level, filter);
+      }
+      level.store(Compatibility.OLDEST);
       incarnation = nextIncarnation(directory);
       witness = openWitness(self, directory, incarnation);
       leaseFile =
@@ -162,8 +173,7 @@ final class NodeStart {
                 witness,
                 duplicates,
                 onDuplicate);
-    ActorRef<NodeCommand> actor =
-        system.systemActorOf(NodeActor.create(gateway), "troupe", TroupeDispatcher.SELECTOR);
+    ActorRef<NodeCommand> actor = runRoot(root, gateway);
     NodeJournal journal = new NodeJournal(settings, directory);
     onEnd(system, journal::close);
     PaxosStart paxos =
@@ -187,6 +197,36 @@ final class NodeStart {
         witness,
         duplicates,
         new ReplicaIncarnations(incarnation));
+  }
+
+  private ActorRef<NodeCommand> refuseBesideOlderNodes(
+      Identity lastRun, DataDirectory directory, NodeLevel level, PeerFilter filter) {
+    Set<String> addresses = new HashSet<>(settings.gateway().contactPoints());
+    addresses.addAll(PeerFile.addressesIn(directory.resolve(PEERS)));
+    OlderNodeProbe.Setup probe =
+        new OlderNodeProbe.Setup(
+            lastRun,
+            level.levels(),
+            filter.introduction(),
+            addresses,
+            settings.gateway(),
+            surroundings);
+    try {
+      return OlderNodeCheck.run(system, directory.path(), probe);
+    } catch (RuntimeException refused) {
+      directory.close();
+      throw refused;
+    }
+  }
+
+  private ActorRef<NodeCommand> runRoot(
+      @Nullable ActorRef<NodeCommand> waiting, NodeActor.GatewayPlan gateway) {
+    if (waiting == null) {
+      return system.systemActorOf(
+          NodeActor.create(gateway), NodeActor.NAME, TroupeDispatcher.SELECTOR);
+    }
+    waiting.tell(new NodeCommand.Run(gateway));
+    return waiting;
   }
 
   private void use(DebuggedClock clock, UUID directory, long incarnation) {
@@ -223,7 +263,6 @@ final class NodeStart {
                 directory.id(),
                 incarnation,
                 directory.resolve("histories"),
-                directory::format,
                 surroundings,
                 system.dispatchers().lookup(TroupeDispatcher.IO)));
     onEnd(system, witness::close);
@@ -232,7 +271,7 @@ final class NodeStart {
 
   private PeerFile openPeerFile(DataDirectory directory) {
     PeerFile file =
-        new PeerFile(directory.resolve("peers"), system.dispatchers().lookup(TroupeDispatcher.IO));
+        new PeerFile(directory.resolve(PEERS), system.dispatchers().lookup(TroupeDispatcher.IO));
     onEnd(system, file::close);
     return file;
   }
@@ -248,13 +287,17 @@ final class NodeStart {
 
   /** Larger than in any earlier run, also when the clock was set back. */
   private long nextIncarnation(DataDirectory directory) throws IOException {
-    Path file = directory.resolve(INCARNATION);
-    long last = Files.exists(file) ? ByteBuffer.wrap(DurableFile.readAll(file)).getLong() : 0;
+    long last = lastIncarnation(directory);
     long now = surroundings.currentTimeMillis();
     long next = now < last ? last + STARTS_OF_A_REPLICA : Math.max(last + 1, now);
     byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(next).array();
-    DurableFile.write(file, out -> out.write(bytes));
+    DurableFile.write(directory.resolve(INCARNATION), out -> out.write(bytes));
     return next;
+  }
+
+  private static long lastIncarnation(DataDirectory directory) throws IOException {
+    Path file = directory.resolve(INCARNATION);
+    return Files.exists(file) ? ByteBuffer.wrap(DurableFile.readAll(file)).getLong() : 0;
   }
 
   /** Has a task run when the ActorSystem ends, before it counts as terminated. */

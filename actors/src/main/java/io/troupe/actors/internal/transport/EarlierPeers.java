@@ -1,7 +1,6 @@
 package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.wire.DirectAccess;
-import io.troupe.actors.spi.Feature;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -48,9 +47,6 @@ final class EarlierPeers {
    * @param isSought says whether an address is looked for anyway, and so is never given up
    */
   void seek(Predicate<String> isSought) {
-    if (!setup.level().supports(Feature.WITHOUT_ARTERY)) {
-      return;
-    }
     if (setup.surroundings().nanoTime() - startedNanos > SOUGHT_NANOS) {
       unmet.keySet().removeIf(isSought.negate());
     }

@@ -7,7 +7,6 @@ import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.RaftItem;
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,10 +40,6 @@ final class Envelopes {
 
   /** Sends the question with the next flush. */
   void ask(GatewayCommand.AskSupport question) {
-    if (!setup.level().supports(Feature.SHARED_ROUNDS)) {
-      question.onAnswers().accept(Map.of());
-      return;
-    }
     lastRound++;
     Map<NodeId, Long> answers = new HashMap<>();
     for (NodeId node : question.nodes()) {
@@ -124,9 +119,7 @@ final class Envelopes {
   }
 
   private void onBeat(Peer peer, Envelope envelope) {
-    envelope
-        .beat()
-        .ifPresent(beat -> peer.onBeat(beat, envelope.level(), setup.surroundings().nanoTime()));
+    envelope.beat().ifPresent(beat -> peer.onBeat(beat, setup.surroundings().nanoTime()));
   }
 
   /** An item without a recipient is dropped, unless a client waits for the answer. */

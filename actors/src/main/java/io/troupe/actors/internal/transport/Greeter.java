@@ -8,27 +8,21 @@ import io.troupe.actors.internal.wire.DuplicateRun;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Levels;
 import io.troupe.actors.internal.wire.RunHistory;
-import io.troupe.actors.spi.Feature;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorPath;
 
 /**
  * Sends this node's {@link Hello}: to the direct port of a node if that is known, and always
- * through Artery, by actor selection where that is allowed.
- *
- * <p>Artery's {@code untrusted-mode} drops selections, so in that mode hellos go to references. The
- * one without a uid is the last resort: Artery's compression can bind it to no actor for good, if
- * it was used before the other gateway started. That gateway's own hello then tells the uid.
+ * through Artery.
  */
 final class Greeter {
-  /** A release that knows no refusals lacks this level, and so ignores the sender and logs that. */
-  static final Levels OF_REFUSALS =
-      new Levels(Feature.REFUSING_HELLOS.level(), Feature.REFUSING_HELLOS.level());
+  /** What a refusal has in place of its sender's levels, which nobody follows. */
+  static final Levels OF_REFUSALS = new Levels(5, 5);
 
   private final GatewaySetup setup;
   private final ActorPath gateway;
-  private final boolean maySelect;
+  private final HelloDelivery delivery;
 
   /**
    * @param gateway the path of this node's gateway
@@ -37,7 +31,7 @@ final class Greeter {
   Greeter(GatewaySetup setup, ActorPath gateway, Config system) {
     this.setup = setup;
     this.gateway = gateway;
-    this.maySelect = !system.getBoolean("pekko.remote.artery.untrusted-mode");
+    this.delivery = new HelloDelivery(setup.surroundings(), gateway, system);
   }
 
   /** Greets whatever node runs at an address. */
@@ -53,41 +47,35 @@ final class Greeter {
     }
     peer.direct().ifPresent(port -> greetDirectly(peer.address(), port, true));
     send(peer.address(), ActorUid.ANY, true);
-    if (!maySelect) {
+    if (!delivery.maySelect()) {
       send(peer.address(), peer.uid(), true);
     }
   }
 
   void reply(Hello hello) {
-    directPortOf(hello).ifPresent(port -> greetDirectly(hello.address(), port, false));
+    hello.direct().ifPresent(port -> greetDirectly(hello.address(), port, false));
     send(hello.address(), hello.uid(), false);
-  }
-
-  /** Returns the direct port of a hello's sender, if that port takes hellos. */
-  static Optional<DirectAccess> directPortOf(Hello hello) {
-    return hello.direct().filter(port -> Feature.WITHOUT_ARTERY.isIn(hello.levels().understood()));
   }
 
   /** Greets the one incarnation of a node that has told this node of its direct port. */
   void greetDirectly(String address, DirectAccess there, boolean wantsReply) {
-    if (setup.level().supports(Feature.WITHOUT_ARTERY)) {
-      setup.direct().ifPresent(port -> port.greet(port.hostOf(address), there, hello(wantsReply)));
-    }
+    setup.direct().ifPresent(port -> port.greet(port.hostOf(address), there, hello(wantsReply)));
   }
 
   /** Turns the sender of a hello away. It gets no access to this node's port. */
   void refuse(Hello other, String why, boolean wantsReply) {
-    deliver(other.address(), other.uid(), hello(wantsReply, why, /* refuses= */ true, ownRun()));
+    delivery.send(
+        other.address(), other.uid(), hello(wantsReply, why, /* refuses= */ true, ownRun()));
   }
 
   /** Tells the sender of a hello to stop, as another node holds its id. */
   void tellDuplicate(Hello other, String holderAddress) {
     DuplicateRun run = new DuplicateRun(other.node(), other.incarnation(), holderAddress);
-    deliver(other.address(), other.uid(), hello(false, Optional.of(run)));
+    delivery.send(other.address(), other.uid(), hello(false, Optional.of(run)));
   }
 
   private void send(String address, int uid, boolean wantsReply) {
-    deliver(address, uid, hello(wantsReply));
+    delivery.send(address, uid, hello(wantsReply));
   }
 
   private Hello hello(boolean wantsReply) {
@@ -130,16 +118,6 @@ final class Greeter {
 
   /** Returns the histories that this node's hellos have. */
   List<RunHistory> histories() {
-    return setup.identity().isGuest() || !setup.level().supports(Feature.CLONE_DETECTION)
-        ? List.of()
-        : setup.witness().historiesForHello();
-  }
-
-  private void deliver(String address, int uid, Hello hello) {
-    if (maySelect) {
-      setup.surroundings().actorAt(address, gateway.toStringWithoutAddress()).accept(hello);
-    } else {
-      setup.surroundings().gatewayAt(address, uid).tell(hello);
-    }
+    return setup.identity().isGuest() ? List.of() : setup.witness().historiesForHello();
   }
 }

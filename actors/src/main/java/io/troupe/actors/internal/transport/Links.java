@@ -7,7 +7,6 @@ import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.SharedRound;
 import io.troupe.actors.spi.Connections;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.PeerLink;
 import java.util.List;
 import java.util.Objects;
@@ -46,7 +45,7 @@ final class Links implements PeerLink {
       DirectPort port = setup.direct().get();
       this.host = port.hostOf(hello.address());
       host.met(hello.incarnation());
-      this.direct = port.connect(hello.node(), host, hello.direct().get(), understoodByBoth());
+      this.direct = port.connect(hello.node(), host, hello.direct().get());
     } else {
       this.host = null;
       this.direct = null;
@@ -54,10 +53,6 @@ final class Links implements PeerLink {
     this.artery =
         new ArteryLink(
             setup, hello, context, () -> Optional.ofNullable(host).flatMap(PeerHost::movedTo));
-  }
-
-  private int understoodByBoth() {
-    return Math.min(hello.levels().understood(), setup.level().levels().understood());
   }
 
   Optional<Connections.BlockedPort> blockedPort() {
@@ -79,7 +74,6 @@ final class Links implements PeerLink {
   boolean tellDirectly(String path, Object message) {
     int level = setup.level().level();
     return direct != null
-        && Feature.WITHOUT_ARTERY.isIn(level)
         && hello.levels().understood() >= level
         && direct.send(
             new Envelope(
@@ -140,8 +134,7 @@ final class Links implements PeerLink {
           setup
               .direct()
               .orElseThrow()
-              .connectForFrames(
-                  hello.node(), host, hello.direct().orElseThrow(), understoodByBoth());
+              .connectForFrames(hello.node(), host, hello.direct().orElseThrow());
     }
     return forFrames == null ? Optional.empty() : forFrames.present();
   }

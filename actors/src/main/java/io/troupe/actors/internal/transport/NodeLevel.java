@@ -67,7 +67,7 @@ public final class NodeLevel implements Compatibility {
   }
 
   /** Returns the levels that this node announces, limited by {@link #MAX_LEVEL}. */
-  Levels levels() {
+  public Levels levels() {
     int level = level();
     return new Levels(Math.max(level, maxLevel), level);
   }
@@ -75,11 +75,6 @@ public final class NodeLevel implements Compatibility {
   /** Returns why this node cannot talk to one with these levels, and the fix; empty if it can. */
   Optional<String> mismatch(Levels theirs) {
     Levels own = levels();
-    if (theirs.understood() == 0) {
-      return Optional.of(
-          "It runs release 468f6c9, which later releases cannot talk to. Stop all nodes of that"
-              + " release, and start them with this one");
-    }
     if (theirs.understood() < own.inUse()) {
       return Optional.of(
           "It understands compatibility level %d, and this node is at level %d. Run this node's release on it, without %s"
@@ -157,7 +152,8 @@ public final class NodeLevel implements Compatibility {
     }
   }
 
-  private synchronized void store(int level) throws IOException {
+  /** Raises the level, unless it is that high. Returns when the level is durable. */
+  public synchronized void store(int level) throws IOException {
     if (level > level()) {
       directory.raiseFormat(level);
       hasFailed = false;

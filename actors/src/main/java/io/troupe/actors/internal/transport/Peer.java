@@ -7,7 +7,6 @@ import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.HistoryNews;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.SharedRound;
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.Beat;
 import io.troupe.protocols.support.Reachability;
@@ -99,7 +98,7 @@ final class Peer {
 
   /** Returns the node's direct port, if that takes hellos. */
   Optional<DirectAccess> direct() {
-    return Greeter.directPortOf(hello);
+    return hello.direct();
   }
 
   boolean isGuest() {
@@ -155,16 +154,10 @@ final class Peer {
     }
   }
 
-  /**
-   * Takes a heartbeat. A node that can still be rolled back keeps only the default lease for
-   * certain, because an earlier release would forget a longer one.
-   *
-   * @param level the compatibility level that the other node has stored
-   */
-  void onBeat(Beat beat, int level, long nowNanos) {
-    SupportTiming kept = Feature.LONG_LEASES.isIn(level) ? timing : SupportTiming.DEFAULT;
+  /** Takes a heartbeat. */
+  void onBeat(Beat beat, long nowNanos) {
     heardNanos = nowNanos;
-    support.onBeat(beat, kept.lease().toNanos(), nowNanos);
+    support.onBeat(beat, timing.lease().toNanos(), nowNanos);
     if (beat.heard() > answeredBeat && beat.heard() <= sentBeat) {
       answeredBeat = beat.heard();
       if (unanswered > 0 && beat.heard() > doubtedBeat) {
@@ -299,10 +292,7 @@ final class Peer {
     // The level may have risen while the node was lost.
     if (understands(level)) {
       long incarnation = setup.identity().incarnation();
-      Optional<HistoryNews> news =
-          !Feature.OLD_COPY_DETECTION.isIn(level)
-              ? Optional.empty()
-              : Optional.ofNullable(exchange).map(setup.witness()::newsFor);
+      Optional<HistoryNews> news = Optional.ofNullable(exchange).map(setup.witness()::newsFor);
       links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level, round, news));
     }
   }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Remembers the direct ports of the other nodes, by their addresses, so that this node can greet
  * them without Artery after a restart. The file is only a hint: without it, nodes meet through
- * Artery. Level 5. Thread-safe.
+ * Artery. Thread-safe.
  */
 public final class PeerFile {
   private static final Logger LOG = LoggerFactory.getLogger(PeerFile.class);
@@ -43,6 +44,11 @@ public final class PeerFile {
     this.file = file;
     this.writer = writer;
     this.ofLastRun = read(file);
+  }
+
+  /** Returns the addresses in a file, which may be missing. */
+  public static Set<String> addressesIn(Path file) {
+    return read(file).keySet();
   }
 
   private static Map<String, DirectAccess> read(Path file) {

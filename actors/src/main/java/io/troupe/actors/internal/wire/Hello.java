@@ -26,7 +26,7 @@ import org.apache.pekko.actor.DeadLetterSuppression;
  * @param timing the beat and the lease that the sender wants
  * @param says the text of the sender's {@code PeerFilter}; may be empty
  * @param refuses whether the sender turns the receiver away
- * @param histories those that the sender holds, its own first; none below level 6, and of a guest
+ * @param histories those that the sender holds, its own first; none of a guest
  * @param duplicate the sender's run if that has stopped as a duplicate, or the receiver's if that
  *     must stop
  */

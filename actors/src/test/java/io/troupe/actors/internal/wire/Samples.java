@@ -71,7 +71,7 @@ public final class Samples {
             false,
             -1_234_567,
             Optional.of(new DirectAccess(7356, -42)),
-            Levels.FIRST,
+            new Levels(1, 1),
             SupportTiming.DEFAULT));
     all.put(
         "Hello-level-2",

@@ -43,11 +43,10 @@ public final class DirectConnection {
   private final NodeId node;
   private final PeerHost host;
   private final DirectAccess access;
-  private final boolean needsAnswer;
   private final Dialer dialer;
   private final int maxFrameBytes;
 
-  /** The connection, once the other node has answered on it, if its release does that. */
+  /** The connection, once the other node has answered on it. */
   private volatile @Nullable OutgoingChannel ready;
 
   /** The same, for bytes. */
@@ -68,14 +67,12 @@ public final class DirectConnection {
       NodeId node,
       PeerHost host,
       DirectAccess access,
-      boolean needsAnswer,
       Dialer dialer,
       Predicate<NodeId> isReachable,
       int maxFrameBytes) {
     this.node = node;
     this.host = host;
     this.access = access;
-    this.needsAnswer = needsAnswer;
     this.dialer = dialer;
     this.maxFrameBytes = maxFrameBytes;
     this.warning = new ConnectionWarning(node, host.name() + ":" + access.port(), isReachable);
@@ -188,7 +185,7 @@ public final class DirectConnection {
         host,
         address,
         access,
-        needsAnswer,
+        /* needsAnswer= */ true,
         channel -> onReady(channel, address),
         why -> {
           if (!isClosed && (ready == null || isGivenUp || millisSince(beganNanos) < PAUSE_MILLIS)) {

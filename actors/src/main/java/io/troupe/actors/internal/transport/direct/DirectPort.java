@@ -6,7 +6,6 @@ import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.gateway.WireSerializer;
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -226,7 +225,7 @@ public final class DirectPort implements AutoCloseable {
         address, it -> new PeerHost(AddressFromURIString.parse(it).getHost().get(), resolver));
   }
 
-  /** Sends a hello, which may be lost, to a node that understands compatibility level 5. */
+  /** Sends a hello, which may be lost. */
   public void greet(PeerHost host, DirectAccess there, Hello hello) {
     greetings.send(
         host, new DirectAccess(there.port(), tokenForHellos(there)), serializer.toBinary(hello));
@@ -251,23 +250,17 @@ public final class DirectPort implements AutoCloseable {
   }
 
   /** Returns a connection as {@link #connect} does, for other bytes than envelopes. */
-  public DirectConnection connectForFrames(
-      NodeId node, PeerHost host, DirectAccess there, int understood) {
-    return connect(node, host, new DirectAccess(there.port(), tokenForFrames(there)), understood);
+  public DirectConnection connectForFrames(NodeId node, PeerHost host, DirectAccess there) {
+    return connect(node, host, new DirectAccess(there.port(), tokenForFrames(there)));
   }
 
-  /**
-   * Returns a connection to a node, which is made in the background, again and again.
-   *
-   * @param understood the highest compatibility level that both nodes accept
-   */
-  public DirectConnection connect(NodeId node, PeerHost host, DirectAccess there, int understood) {
+  /** Returns a connection to a node, which is made in the background, again and again. */
+  public DirectConnection connect(NodeId node, PeerHost host, DirectAccess there) {
     DirectConnection connection =
         new DirectConnection(
             node,
             host,
             there,
-            Feature.ANSWERED_CONNECTIONS.isIn(understood),
             newDialer(),
             other -> isReachable.test(other),
             settings.maxFrameBytes());

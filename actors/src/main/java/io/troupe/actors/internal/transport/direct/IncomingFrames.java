@@ -23,7 +23,7 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
   /** A connection that has not sent the token by then is closed. */
   private static final int TOKEN_TIMEOUT_SECONDS = 5;
 
-  /** A token with this bit flipped asks for an answer. Level 6. */
+  /** A token with this bit flipped asks for an answer. */
   static final long WANTS_ANSWER = 1L << 62;
 
   private final Map<Long, Consumer<byte[]>> receivers;

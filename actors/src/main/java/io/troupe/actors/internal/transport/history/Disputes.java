@@ -90,9 +90,7 @@ record Disputes(List<Dispute> all) {
     return 2 * voters.stream().filter(others::contains).count() > voters.size();
   }
 
-  /**
-   * Such a peer has worked with a later run of this very node. Below level 6, no hello shows it.
-   */
+  /** Such a peer has worked with a later run of this very node. */
   private boolean isOfClone(NodeId peer) {
     return all.stream()
         .filter(it -> it.peer().equals(peer))

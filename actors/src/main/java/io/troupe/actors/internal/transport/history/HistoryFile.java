@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps what a {@link Witness} knows for its next run. Level 5. Thread-safe; blocks. */
+/** Keeps what a {@link Witness} knows for its next run. Thread-safe; blocks. */
 final class HistoryFile {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryFile.class);
   private static final int FORMAT = 1;

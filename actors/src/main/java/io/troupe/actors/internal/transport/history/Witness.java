@@ -4,7 +4,6 @@ import io.troupe.actors.internal.transport.history.Disputes.Dispute;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.HistoryNews;
 import io.troupe.actors.internal.wire.RunHistory;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.OldCopies;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
@@ -21,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +39,6 @@ public final class Witness implements OldCopies {
    * The parts that a witness works with.
    *
    * @param directory the id of this node's data directory
-   * @param level gives this node's compatibility level
    * @param writer may block
    */
   public record Setup(
@@ -49,7 +46,6 @@ public final class Witness implements OldCopies {
       UUID directory,
       long incarnation,
       Path file,
-      IntSupplier level,
       Surroundings surroundings,
       Executor writer) {}
 
@@ -212,7 +208,7 @@ public final class Witness implements OldCopies {
   /** Has the changes stored if it is time for that. Call it with each beat. */
   public synchronized void storeIfDue() {
     boolean isChanged = isUrgent || isUncounted || histories.changes() > storedChanges;
-    if (isStoring || !isChanged || !Feature.OLD_COPY_DETECTION.isIn(setup.level().getAsInt())) {
+    if (isStoring || !isChanged) {
       return;
     }
     boolean isNews = isUrgent || histories.table().edition() > storedEdition;

@@ -85,7 +85,7 @@ final class GatewayCodec {
         hello.getDirectPort() == 0
             ? Optional.empty()
             : Optional.of(new DirectAccess(hello.getDirectPort(), hello.getDirectToken())),
-        new Levels(understood(hello), decodeLevel(hello.getLevel())),
+        new Levels(decodeLevel(hello.getUnderstood()), decodeLevel(hello.getLevel())),
         timing(hello),
         hello.getSays(),
         hello.getRefuses(),
@@ -114,12 +114,7 @@ final class GatewayCodec {
         : new SupportTiming(hello.getBeatMillis(), hello.getLeaseMillis());
   }
 
-  /** Release 468f6c9 names no uid. All later ones do, and Pekko gives no actor the uid 0. */
-  private static int understood(GatewayProto.Hello hello) {
-    return hello.getUid() == 0 ? 0 : decodeLevel(hello.getUnderstood());
-  }
-
-  /** Level 1 is left out, so that its messages are those of release 58752d80. */
+  /** A missing level is 1. */
   private static int encodeLevel(int level) {
     return level == 1 ? 0 : level;
   }
