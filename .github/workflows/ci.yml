@@ -60,7 +60,7 @@ jobs:
         uses: actions/cache@v4
         with:
           path: ~/.cache/troupe/releases
-          key: releases-${{ hashFiles('dev/compatibility/build-releases', 'dev/compatibility/src/test/resources/offered/*/scope.txt') }}
+          key: releases-${{ hashFiles('dev/compatibility/build-releases') }}
       - name: Make room for MariaDB, which conflicts with the runner's MySQL
         run: sudo apt-get update && sudo apt-get remove -y mysql-server-core-8.0
       - name: Allow user namespaces, which Ubuntu restricts, for small volumes and real networks

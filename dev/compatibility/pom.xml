@@ -13,7 +13,7 @@
 
   <artifactId>troupe-compatibility</artifactId>
   <name>Troupe :: compatibility</name>
-  <description>Tests that programs and data of every release still work. Not published.</description>
+  <description>Tests that the programs of the latest release and the data of every release still work. Not published.</description>
 
   <properties>
     <maven.javadoc.skip>true</maven.javadoc.skip>

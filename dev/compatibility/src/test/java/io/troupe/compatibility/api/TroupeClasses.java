@@ -4,6 +4,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -32,6 +33,15 @@ public final class TroupeClasses {
                   .toList());
 
   private TroupeClasses() {}
+
+  /** Returns the types that applications may use. */
+  public static List<Class<?>> api() {
+    return ALL.stream()
+        .filter(type -> Api.includes(type) && !Api.isDeprecated(type))
+        .filter(type -> !type.getPackageName().matches("io\\.troupe\\.(app|\\w+\\.spi)(\\..*)?"))
+        .<Class<?>>map(JavaClass::reflect)
+        .toList();
+  }
 
   /** Returns the classes whose files, as URIs, pass a test. */
   public static JavaClasses inFiles(Predicate<String> files) {

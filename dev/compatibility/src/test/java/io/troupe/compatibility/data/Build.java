@@ -3,8 +3,6 @@ package io.troupe.compatibility.data;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,15 +43,6 @@ public record Build(List<Path> classPath, List<String> options) {
     return release.equals(Release.LATEST)
         ? build.withArchive(jars.get(0).resolveSibling(ClassArchive.fileName()), true)
         : build;
-  }
-
-  /** Returns a class loader with the jars of a release, and with no class of this build. */
-  public static URLClassLoader loaderOf(Release release) throws Exception {
-    List<URL> urls = new ArrayList<>();
-    for (Path jar : jarsOf(release)) {
-      urls.add(jar.toUri().toURL());
-    }
-    return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
   /** Returns this checkout with a {@link ClassArchive}, which pays only for many starts. */

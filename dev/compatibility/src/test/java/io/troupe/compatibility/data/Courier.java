@@ -27,9 +27,6 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
  * Needs compatibility level 3.
  */
 final class Courier extends EventSourcedBehavior<Object, Courier.Line, List<Courier.Line>> {
-  /** The system property that has a {@link LoadedNode} run couriers. */
-  static final String PROPERTY = "tests.couriers";
-
   private static final EntityTypeKey<Object> TYPE = EntityTypeKey.create(Object.class, "Courier");
   private static final List<String> SENDERS = List.of("a", "b", "c", "d", "e", "f");
   private static final String RECEIVER = "receiver";

@@ -33,6 +33,7 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * Three nodes with registers, a synod, and two groups of the demo's key-value store. Group {@code
@@ -65,7 +66,11 @@ final class Groups {
   private Groups() {}
 
   static Node start(Systems systems, int node) {
-    Troupe troupe = Troupe.get(systems.start(node));
+    return start(systems.start(node));
+  }
+
+  static Node start(ActorSystem<?> system) {
+    Troupe troupe = Troupe.get(system);
     return new Node(
         troupe.start(group("kv")),
         troupe.start(group("young")),
@@ -154,7 +159,18 @@ final class Groups {
     assertThat(read(node.kv(), new Key("gone"))).isInstanceOf(KvReply.NotFound.class);
   }
 
-  private static Key key(int number) {
+  /** Stores a key in a group and as a register. It repeats both until they are acknowledged. */
+  static void note(Node node, String key) {
+    write(node.kv(), new KvCommand.Put(new Key(key), bytes(key), new Condition.Always()));
+    change(node.seats(), key, old -> Optional.of(key));
+  }
+
+  static boolean hasNoted(Node node, String key) {
+    return read(node.kv(), new Key(key)) instanceof KvReply.Found
+        && change(node.seats(), key, old -> old).isPresent();
+  }
+
+  static Key key(int number) {
     return new Key("key-" + number);
   }
 

@@ -13,15 +13,18 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * A node with entities, and with a client for each notebook that writes to it through this node. At
- * SIGTERM the clients wait for their last answers, as behind a load balancer, and the node leaves.
+ * A node with a {@link Workload}, and with a client for each notebook that writes to it through
+ * this node. At SIGTERM the clients wait for their last answers, as behind a load balancer, and the
+ * node leaves.
  */
 final class LoadedNode {
   /** Each outcome is a line of the node's file: this word or the next, the notebook, the line. */
@@ -43,14 +46,18 @@ final class LoadedNode {
       pekko.cluster.seed-node-timeout = 30s
       pekko.cluster.failure-detector.acceptable-heartbeat-pause = 20s
       troupe.sharding.raft { snapshot-after-bytes = 8 KiB, retained-bytes = 4 KiB }
+      # A cold JVM on two busy cores may stand still for a second, which is no fault of an upgrade.
+      troupe.gateway { lease = 2s, seek-interval = 500ms }
       """;
 
   private final ActorSystem<?> system;
+  private final BiConsumer<String, String> writer;
   private final Path outcomes;
   private volatile boolean isStopping;
 
-  private LoadedNode(ActorSystem<?> system, Path outcomes) {
+  private LoadedNode(ActorSystem<?> system, BiConsumer<String, String> writer, Path outcomes) {
     this.system = system;
+    this.writer = writer;
     this.outcomes = outcomes;
   }
 
@@ -59,28 +66,24 @@ final class LoadedNode {
   }
 
   /**
-   * Takes the directory, the node's number, its engine, and the ports of all nodes. A higher number
-   * is a front end.
+   * Takes the directory, the node's number, its engine, its workload, and the ports of all nodes. A
+   * higher number is a front end.
    */
   public static void main(String[] arguments) {
     Path directory = Path.of(arguments[0]);
     int number = Integer.parseInt(arguments[1]);
     Engine engine = Engine.valueOf(arguments[2]);
-    List<Integer> ports = Stream.of(arguments).skip(3).map(Integer::valueOf).toList();
+    Workload workload = Workload.valueOf(arguments[3]);
+    List<Integer> ports = Stream.of(arguments).skip(4).map(Integer::valueOf).toList();
     Config config =
         (number <= ports.size()
                 ? Systems.place(directory, ports, number)
                 : ConfigFactory.parseString(FRONT_END)
                     .withFallback(Systems.place(directory, ports, 1).withoutPath("troupe")))
-            .withFallback(Systems.config(engine, Entities.settings(engine) + SETTINGS));
+            .withFallback(Systems.config(engine, workload.settings(engine) + SETTINGS));
     try {
       ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "stored", config);
-      Entities.init(system, name -> {});
-      if (Boolean.getBoolean(Courier.PROPERTY)) {
-        Courier.init(system);
-        Courier.keepSending(system);
-      }
-      new LoadedNode(system, outcomesOf(directory, number)).startClients();
+      new LoadedNode(system, workload.start(system), outcomesOf(directory, number)).startClients();
     } catch (RuntimeException refused) {
       refused.printStackTrace();
       Runtime.getRuntime().halt(1);
@@ -106,9 +109,9 @@ final class LoadedNode {
     for (int number = 1; !isStopping; number++) {
       String line = ProcessHandle.current().pid() + "-" + number;
       try {
-        Entities.ask(system, notebook, line).toCompletableFuture().join();
+        writer.accept(notebook, line);
         note(ACKNOWLEDGED + " " + notebook + " " + line);
-      } catch (CompletionException failed) {
+      } catch (CompletionException | AssertionError failed) {
         note(
             String.join(
                 " ",
@@ -116,7 +119,7 @@ final class LoadedNode {
                 notebook,
                 line,
                 "at " + LocalTime.now(ZoneId.systemDefault()),
-                failed.getCause().getClass().getName()));
+                Objects.requireNonNullElse(failed.getCause(), failed).getClass().getName()));
       }
       Waiting.pause(PAUSE.toNanos());
     }

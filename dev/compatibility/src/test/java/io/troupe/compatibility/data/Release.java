@@ -8,6 +8,7 @@ import static io.troupe.compatibility.data.Scenario.ENTITIES;
 import static io.troupe.compatibility.data.Scenario.FIVE_REPLICAS;
 import static io.troupe.compatibility.data.Scenario.GROUPS;
 import static io.troupe.compatibility.data.Scenario.JOURNAL;
+import static io.troupe.compatibility.data.Scenario.LEVEL_SEVEN;
 import static io.troupe.compatibility.data.Scenario.LEVEL_SIX;
 import static io.troupe.compatibility.data.Scenario.MENDS;
 import static io.troupe.compatibility.data.Scenario.REPLACED_DISK;
@@ -46,7 +47,7 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
           5,
           List.of(
               JOURNAL, GROUPS, BACKUPS, EFFECTS, MENDS, CALLS, ENCRYPTED, ROCKSDB, FIVE_REPLICAS));
-  public static final Release LATEST =
+  static final Release SEVENTH =
       new Release(
           "cf9f343ee",
           6,
@@ -62,8 +63,13 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
               ROCKSDB,
               FIVE_REPLICAS,
               REPLACED_DISK));
+  public static final Release LATEST =
+      new Release(
+          "fa471d0fd",
+          7,
+          Stream.concat(SEVENTH.scenarios().stream(), Stream.of(LEVEL_SEVEN)).toList());
   public static final List<Release> ALL =
-      List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, LATEST);
+      List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH, LATEST);
 
   private static final Path STORED = Path.of("src/test/resources/stored");
 
@@ -96,7 +102,7 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
   }
 
   /** Leaves out the diaries of the databases, which name the paths of the machine. */
-  private static void copy(Path from, Path to) throws IOException {
+  static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Path copy = to.resolve(from.relativize(file).toString());

@@ -1,9 +1,7 @@
 package io.troupe.compatibility.data;
 
-import static io.troupe.compatibility.data.Scenario.BACKUPS;
 import static io.troupe.compatibility.data.Scenario.Engine.NATIVE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
@@ -87,29 +85,6 @@ class RocksdbDataTest {
 
     Build.of(Release.LATEST)
         .run(directory.resolve("release.log"), List.of(ManyTables.class.getName(), state));
-  }
-
-  @Test
-  @NeedsBuiltReleases
-  @Tag("soak")
-  void a_release_without_rocksdb_refuses_it_and_has_all_data_after_the_change_back()
-      throws Exception {
-    Release.FOURTH.unpack(BACKUPS, NATIVE, BACKUPS.in(directory));
-    Path state = BACKUPS.in(directory).resolve("node-1/shards");
-    Map<String, String> stored = read(state);
-    assertThat(stored).isNotEmpty();
-    StateDatabase.changeEngine(state, ROCKSDB, (done, total) -> {});
-    Build release = Build.of(Release.FOURTH);
-    List<Object> check = Scenario.command("check", directory, NATIVE, 0, List.of(BACKUPS));
-    Path log = directory.resolve("release.log");
-
-    assertThatThrownBy(() -> release.run(log, check)).isInstanceOf(AssertionError.class);
-    assertThat(log).content().contains("found state-format=3");
-    assertThat(read(state)).isEqualTo(stored);
-
-    StateDatabase.changeEngine(state, LEVELDB, (done, total) -> {});
-    release.run(log, check);
-    assertThat(log).content().doesNotContain("is damaged");
   }
 
   private static Map<String, String> read(Path state) throws IOException {

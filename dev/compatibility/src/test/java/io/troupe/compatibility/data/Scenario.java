@@ -96,6 +96,17 @@ enum Scenario {
       LevelSix.check(directory, engine);
     }
   },
+  LEVEL_SEVEN {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      LevelSeven.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      LevelSeven.check(directory, engine);
+    }
+  },
   ENCRYPTED {
     @Override
     void write(Path directory, Engine engine, Random random) throws Exception {
@@ -159,7 +170,7 @@ enum Scenario {
   List<Engine> writers() {
     return switch (this) {
       case JOURNAL, GROUPS, ENTITIES, BACKUPS, EFFECTS -> List.of(Engine.values());
-      case MENDS, CALLS, LEVEL_SIX, ENCRYPTED, ROCKSDB, FIVE_REPLICAS, REPLACED_DISK ->
+      case MENDS, CALLS, LEVEL_SIX, LEVEL_SEVEN, ENCRYPTED, ROCKSDB, FIVE_REPLICAS, REPLACED_DISK ->
           List.of(Engine.NATIVE);
     };
   }

@@ -54,6 +54,7 @@ final class Systems implements AutoCloseable {
                 pekko.actor.warn-about-java-serializer-usage = off
                 pekko.coordinated-shutdown.exit-jvm = off
                 pekko.management.http.port = 0
+                troupe.gateway.seek-interval = 100ms
                 troupe.persistence.leveldb.journal { native = %s, write-buffer-size = 64 KiB }
                 """
                     .formatted(engine == Engine.NATIVE)))

@@ -1,5 +1,5 @@
 /**
- * Runs programs that were written against a release. Their sources are in {@code
+ * Runs programs that follow the manual of the latest release. Their sources are in {@code
  * src/test/programs}, each beside a text file with what it saw on that release.
  */
 @NullMarked

@@ -1,11 +1,11 @@
 package io.troupe.actors;
 
+import static io.troupe.actors.spi.Compatibility.NEWEST;
+import static io.troupe.actors.spi.Compatibility.OLDEST;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.troupe.actors.internal.wire.gateway.WireSerializer;
-import io.troupe.actors.internal.wire.proto.GatewayProto;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DataDirectory;
@@ -16,19 +16,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes agree on a compatibility level. A node that is held at level 1 greets as 58752d80 does. */
+/** Nodes agree on a compatibility level. A node that is held greets as the latest release does. */
 @Tag("ci")
 class CompatibilityTest {
   private static final String QUICK = "troupe.gateway.seek-interval = 100ms\n";
-  private static final String HELD = QUICK + "troupe.compatibility.max-level = 1";
+  private static final String HELD = QUICK + "troupe.compatibility.max-level = " + OLDEST;
   private static final NodeId FIRST = new NodeId("node-1");
   private static final NodeId SECOND = new NodeId("node-2");
   private static final Map<String, String> OWNER = Map.of("cluster", "test", "node-id", "node-1");
@@ -42,48 +40,33 @@ class CompatibilityTest {
       cluster.start("node-1");
       Compatibility first = of(cluster.system("node-1"));
       first.raiseIfUnderstoodBy(List.of(FIRST, SECOND));
-      assertThat(first.level()).as("with a member that was never met").isOne();
+      assertThat(first.level()).as("with a member that was never met").isEqualTo(OLDEST);
 
       cluster.start("node-2", HELD);
       cluster.writeUntilCommitted("node-1", "+a");
       first.raiseIfUnderstoodBy(List.of(FIRST, SECOND));
-      assertThat(first.level()).as("with an older member").isOne();
+      assertThat(first.level()).as("with an older member").isEqualTo(OLDEST);
       first.raiseIfUnderstoodBy(List.of(FIRST));
-      assertThat(first.level()).as("with an older node that is no member").isOne();
+      assertThat(first.level()).as("with an older node that is no member").isEqualTo(OLDEST);
 
       cluster.stop("node-2");
       cluster.start("node-2", QUICK);
       cluster.writeUntilCommitted("node-1", "+b");
       first.raiseIfUnderstoodBy(List.of(FIRST, SECOND));
-      assertThat(first.level()).isEqualTo(Compatibility.NEWEST);
+      assertThat(first.level()).isEqualTo(NEWEST);
       cluster.writeUntilCommitted("node-1", "+c");
       assertThat(of(cluster.system("node-2")).level())
           .as("of whom stored the write")
-          .isEqualTo(Compatibility.NEWEST);
+          .isEqualTo(NEWEST);
 
       LoggingTestKit.error("node node-1: node node-3 at pekko://test@127.0.0.1:")
           .withMessageRegex(
-              "understands compatibility level 1, .* at level "
-                  + Compatibility.NEWEST
-                  + ". Run this node's")
+              "understands compatibility level %d, .* at level %d. Run this node's"
+                  .formatted(OLDEST, NEWEST))
           .withCheckExcess(false)
           .expect(cluster.system("node-1"), () -> cluster.call("node-3", HELD));
       assertThat(Troupe.get(cluster.system("node-1")).addressOf(new NodeId("node-3"))).isEmpty();
-      assertThat(of(cluster.system("node-3")).level()).isOne();
-    }
-  }
-
-  @Test
-  void the_level_rises_to_the_highest_that_all_understand() {
-    try (LedgerCluster cluster = LedgerCluster.build(directory, 2, "")) {
-      cluster.start("node-1");
-      cluster.start("node-2", QUICK + "troupe.compatibility.max-level = 2");
-      cluster.writeUntilCommitted("node-1", "+a");
-      Compatibility first = of(cluster.system("node-1"));
-
-      first.raiseIfUnderstoodBy(List.of(FIRST, SECOND));
-
-      assertThat(first.level()).isEqualTo(2);
+      assertThat(of(cluster.system("node-3")).level()).isEqualTo(OLDEST);
     }
   }
 
@@ -92,16 +75,16 @@ class CompatibilityTest {
     try (TestNode held = new TestNode(directory, HELD)) {
       of(held.kit.system()).raiseIfUnderstoodBy(List.of(FIRST));
     }
-    DataDirectory.open(directory, OWNER).close();
+    DataDirectory.open(directory, OWNER, OLDEST).close();
 
     try (TestNode node = new TestNode(directory, QUICK)) {
       awaitRaise(of(node.kit.system()));
     }
 
-    assertThatThrownBy(() -> DataDirectory.open(directory, OWNER))
-        .hasMessageContaining("field format: expected 1, found " + Compatibility.NEWEST);
+    assertThatThrownBy(() -> DataDirectory.open(directory, OWNER, OLDEST))
+        .hasMessageContaining("field format: expected 1 to %d, found %d", OLDEST, NEWEST);
     try (TestNode heldTooLate = new TestNode(directory, HELD)) {
-      assertThat(of(heldTooLate.kit.system()).level()).isEqualTo(Compatibility.NEWEST);
+      assertThat(of(heldTooLate.kit.system()).level()).isEqualTo(NEWEST);
     }
   }
 
@@ -112,10 +95,10 @@ class CompatibilityTest {
     try (TestNode node = new TestNode(directory, "troupe.gateway.seek-interval = 1m")) {
       Compatibility compatibility = of(node.kit.system());
       compatibility.raiseIfUnderstoodBy(List.of(FIRST));
-      assertThat(compatibility.level()).isOne();
+      assertThat(compatibility.level()).isEqualTo(OLDEST);
 
-      compatibility.require(2);
-      assertThat(compatibility.level()).isEqualTo(2);
+      compatibility.require(NEWEST);
+      assertThat(compatibility.level()).isEqualTo(NEWEST);
     }
   }
 
@@ -128,8 +111,9 @@ class CompatibilityTest {
       Files.createDirectory(identity);
 
       compatibility.raiseIfUnderstoodBy(List.of(FIRST));
-      assertThatThrownBy(() -> compatibility.require(2)).isInstanceOf(UncheckedIOException.class);
-      assertThat(compatibility.level()).isOne();
+      assertThatThrownBy(() -> compatibility.require(NEWEST))
+          .isInstanceOf(UncheckedIOException.class);
+      assertThat(compatibility.level()).isEqualTo(OLDEST);
 
       Files.delete(identity);
       awaitRaise(compatibility);
@@ -139,48 +123,20 @@ class CompatibilityTest {
   @Test
   void a_directory_of_a_later_level_is_refused() throws IOException {
     try (DataDirectory later = DataDirectory.open(directory, OWNER)) {
-      later.raiseFormat(Compatibility.NEWEST + 1);
+      later.raiseFormat(NEWEST + 1);
     }
 
     assertThatThrownBy(() -> new TestNode(directory, ""))
-        .hasStackTraceContaining(
-            "field format: expected 1 to %d, found %d",
-            Compatibility.NEWEST, Compatibility.NEWEST + 1);
+        .hasStackTraceContaining("field format: expected 1 to %d, found %d", NEWEST, NEWEST + 1);
     assertThat(directory.toFile().list()).containsExactlyInAnyOrder("identity", "lock");
   }
 
   @Test
-  void a_node_of_468f6c9_is_refused_by_name() {
-    GatewayProto.Hello withoutUid =
-        GatewayProto.Hello.newBuilder()
-            .setFormat(1)
-            .setSystem("test")
-            .setNode("node-2")
-            .setAddress("pekko://test@127.0.0.1:1")
-            .build();
-    try (TestNode node = new TestNode(directory, "")) {
-      node.write("+a");
-      ActorSystem<?> system = node.kit.system();
-      Object hello =
-          SerializationExtension.get(system)
-              .deserialize(withoutUid.toByteArray(), WireSerializer.IDENTIFIER, "H")
-              .get();
-
-      LoggingTestKit.error("node node-2 at pekko://test@127.0.0.1:1 is ignored")
-          .withMessageRegex("It runs release 468f6c9")
-          .withCheckExcess(false)
-          .expect(
-              system,
-              () -> {
-                system
-                    .classicSystem()
-                    .actorSelection("/system/troupe/gateway")
-                    .tell(hello, ActorRef.noSender());
-                return true;
-              });
-
-      assertThat(Troupe.get(system).addressOf(SECOND)).isEmpty();
-    }
+  void a_max_level_below_the_latest_release_is_refused() {
+    assertThatThrownBy(() -> new TestNode(directory, "troupe.compatibility.max-level = 6"))
+        .hasStackTraceContaining("troupe.compatibility.max-level")
+        .hasStackTraceContaining("remove the key, or set it to 7");
+    assertThat(directory).isEmptyDirectory();
   }
 
   private static void awaitRaise(Compatibility compatibility) {
@@ -188,7 +144,7 @@ class CompatibilityTest {
         "newest level",
         () -> {
           compatibility.raiseIfUnderstoodBy(List.of(FIRST));
-          return compatibility.level() == Compatibility.NEWEST;
+          return compatibility.level() == NEWEST;
         });
   }
 
