@@ -225,16 +225,18 @@ class LastingMendTest {
 
   @Test
   void the_plan_asks_for_the_events_that_mends_without_a_list_have_taken_back() throws IOException {
-    for (int to : List.of(1, 3)) {
-      write("listed", "a", "X");
-      node.mend(Mend.toEvent("diary", to), "listed");
-    }
     Path file = directory.resolve("without-list.jsonl");
-    done(node.admin().export(file, "diary", "listed", progress -> {}));
+    try (Rig old = describe("old", "").start()) {
+      MendingNode other = new MendingNode(old.system("node-1"));
+      for (int to : List.of(1, 3)) {
+        Stream.of("a", "X").forEach(line -> other.ask(Diaries.TYPE, "unlisted", line));
+        other.mend(Mend.toEvent("diary", to), "unlisted");
+      }
+      done(other.admin().export(file, progress -> {}));
+    }
     String listed = Files.readString(file);
     assertThat(listed).contains("\"mends\":");
-    Files.writeString(
-        file, listed.replaceAll(",\"mends\":\\[[^]]*]", "").replace("|listed", "|unlisted"));
+    Files.writeString(file, listed.replaceAll(",\"mends\":\\[[^]]*]", ""));
     done(node.admin().importFrom(file, progress -> {}));
     write("unlisted", "b");
     diaries.renameState("unlisted");
