@@ -77,6 +77,9 @@
     <protobuf.version>4.37.1</protobuf.version>
     <netty.version>4.2.22.Final</netty.version>
     <tink.version>1.24.0</tink.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <j2html.version>1.6.0</j2html.version>
@@ -215,6 +218,21 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
         <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-csv</artifactId>
+        <version>${commons-csv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.crypto.tink</groupId>

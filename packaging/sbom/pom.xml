@@ -57,6 +57,10 @@
       <artifactId>tink</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jctools</groupId>
       <artifactId>jctools-core</artifactId>
       <!-- Netty contains it; ShadedLibrariesTest compares the versions. -->

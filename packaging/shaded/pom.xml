@@ -13,7 +13,7 @@
 
   <artifactId>troupe-shaded</artifactId>
   <name>Troupe :: shaded</name>
-  <description>Protocol Buffers (BSD-3-Clause), Netty, Tink and Gson (Apache-2.0) under other package names, so that an application may have any version of them.</description>
+  <description>Protocol Buffers (BSD-3-Clause), Netty, Tink, Gson, Commons CSV and parts of Commons IO and Commons Codec (Apache-2.0) under other package names, so that an application may have any version of them.</description>
 
   <!-- Optional, because the jar contains them. -->
   <dependencies>
@@ -30,6 +30,11 @@
     <dependency>
       <groupId>com.google.crypto.tink</groupId>
       <artifactId>tink</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
       <optional>true</optional>
     </dependency>
   </dependencies>
@@ -76,6 +81,9 @@
                   <include>io.netty:*</include>
                   <include>com.google.crypto.tink:*</include>
                   <include>com.google.code.gson:*</include>
+                  <include>org.apache.commons:commons-csv</include>
+                  <include>commons-io:commons-io</include>
+                  <include>commons-codec:commons-codec</include>
                 </includes>
               </artifactSet>
               <filters>
@@ -110,6 +118,29 @@
                     <include>META-INF/maven/**/pom.properties</include>
                   </includes>
                 </filter>
+                <filter>
+                  <artifact>org.apache.commons:commons-csv</artifact>
+                  <includes>
+                    <include>org/**</include>
+                    <include>META-INF/maven/**/pom.properties</include>
+                  </includes>
+                </filter>
+                <!-- Of the next two, only the classes that Commons CSV loads to write texts. Its parser needs more. -->
+                <filter>
+                  <artifact>commons-io:commons-io</artifact>
+                  <includes>
+                    <include>org/apache/commons/io/output/AppendableOutputStream.class</include>
+                    <include>META-INF/maven/**/pom.properties</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>commons-codec:commons-codec</artifact>
+                  <includes>
+                    <include>org/apache/commons/codec/binary/Base64OutputStream.class</include>
+                    <include>org/apache/commons/codec/binary/BaseNCodecOutputStream.class</include>
+                    <include>META-INF/maven/**/pom.properties</include>
+                  </includes>
+                </filter>
               </filters>
               <relocations>
                 <relocation>
@@ -132,6 +163,10 @@
                 <relocation>
                   <pattern>com.google.gson</pattern>
                   <shadedPattern>troupe.shaded.gson</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.commons</pattern>
+                  <shadedPattern>troupe.shaded.commons</shadedPattern>
                 </relocation>
               </relocations>
             </configuration>

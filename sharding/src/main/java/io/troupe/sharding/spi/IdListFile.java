@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import troupe.shaded.commons.csv.CSVFormat;
+import troupe.shaded.commons.csv.QuoteMode;
 
 /**
  * Writes persistence ids to a file that the option {@code --ids} reads back exactly.
@@ -26,6 +28,9 @@ import java.util.regex.Pattern;
 public final class IdListFile {
   /** The first line. */
   public static final String HEADER = "persistence_id";
+
+  private static final CSVFormat ROWS =
+      CSVFormat.DEFAULT.builder().setQuoteMode(QuoteMode.ALL).setRecordSeparator('\n').get();
 
   private static final String ESCAPED = "troupe-escaped:";
   private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{4})");
@@ -53,7 +58,7 @@ public final class IdListFile {
   public static void write(Writer out, Iterable<String> persistenceIds) throws IOException {
     out.write(HEADER + "\n");
     for (String id : persistenceIds) {
-      out.write('"' + escaped(id).replace("\"", "\"\"") + "\"\n");
+      ROWS.printRecord(out, escaped(id));
     }
     out.flush();
   }
