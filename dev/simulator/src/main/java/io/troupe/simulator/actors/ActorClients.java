@@ -61,16 +61,18 @@ final class ActorClients {
         "write " + id,
         life.part().write(String.valueOf(id)),
         outcome -> {
-          if (outcome instanceof Outcome.Committed<String> committed) {
-            coverage.count(Sometimes.PROPOSAL_ACKNOWLEDGED);
-            world.successes().add();
-            history.answered(id, Long.parseLong(committed.reply()));
-            acknowledged.run();
-          } else if (outcome instanceof Outcome.Rejected) {
-            coverage.count(Sometimes.PROPOSAL_REFUSED);
-            history.refused(id);
-          } else {
-            coverage.count(Sometimes.PROPOSAL_OUTCOME_UNKNOWN);
+          switch (outcome) {
+            case Outcome.Committed<String> committed -> {
+              coverage.count(Sometimes.PROPOSAL_ACKNOWLEDGED);
+              world.successes().add();
+              history.answered(id, Long.parseLong(committed.reply()));
+              acknowledged.run();
+            }
+            case Outcome.Rejected<String> _ -> {
+              coverage.count(Sometimes.PROPOSAL_REFUSED);
+              history.refused(id);
+            }
+            case Outcome.Unknown<String> _ -> coverage.count(Sometimes.PROPOSAL_OUTCOME_UNKNOWN);
           }
         });
   }

@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Group;
+import io.troupe.actors.Outcome;
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -100,6 +101,15 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
     operator.renew(node);
   }
 
+  /** A node that has found itself on an old copy counts as a lost disk, until it is renewed. */
+  @Override
+  void oldCopyFound(NodeId finder, NodeId copy) {
+    super.oldCopyFound(finder, copy);
+    if (finder.equals(copy)) {
+      after(0, () -> renew(node(copy)));
+    }
+  }
+
   /**
    * L2: without faults, all nodes can be members again, clients at every node are served, and all
    * replicas become equal.
@@ -149,7 +159,8 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
       }
       life.part()
           .readLocal("all")
-          .thenAccept(outcome -> states.add(outcome.match(c -> c.reply(), r -> "?", u -> "?")));
+          .thenAccept(outcome ->
+              states.add(outcome instanceof Outcome.Committed<String> it ? it.reply() : "?"));
     }
     runAll();
     return states.size() == all().size()

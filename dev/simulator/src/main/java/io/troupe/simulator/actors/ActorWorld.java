@@ -434,23 +434,22 @@ abstract class ActorWorld<P> implements FaultyWorld {
         node.value(), "input", group.equals(setup.target()) ? input : new InputOf(group, input));
     for (Output output : outputs) {
       trace.record(node.value(), "output", output);
-      if (output instanceof Output.RoleChanged changed) {
-        roleChanged(group, node, changed);
-      } else if (output instanceof Output.Apply apply) {
-        committed(group, node, apply.frames());
-      } else if (output instanceof Output.Persist persist) {
-        persist.events().forEach(event -> persisted(group, node, event));
-        if (!(input instanceof RaftInput.SnapshotChunkStored)) {
-          for (LogEvent event : persist.events()) {
-            if (event instanceof LogEvent.LogCompacted cut) {
-              compacted(group, node, cut);
+      switch (output) {
+        case Output.RoleChanged changed -> roleChanged(group, node, changed);
+        case Output.Apply apply -> committed(group, node, apply.frames());
+        case Output.Persist persist -> {
+          persist.events().forEach(event -> persisted(group, node, event));
+          if (!(input instanceof RaftInput.SnapshotChunkStored)) {
+            for (LogEvent event : persist.events()) {
+              if (event instanceof LogEvent.LogCompacted cut) {
+                compacted(group, node, cut);
+              }
             }
           }
         }
-      } else if (output instanceof Output.MembersCommitted) {
-        coverage.count(Sometimes.MEMBERS_COMMITTED);
-      } else if (output instanceof Output.EntriesLost) {
-        coverage.count(Sometimes.OLD_COPY_NOTICED);
+        case Output.MembersCommitted _ -> coverage.count(Sometimes.MEMBERS_COMMITTED);
+        case Output.EntriesLost _ -> coverage.count(Sometimes.OLD_COPY_NOTICED);
+        default -> {}
       }
     }
     if (evidence != null) {

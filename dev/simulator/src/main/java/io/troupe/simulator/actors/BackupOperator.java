@@ -96,12 +96,11 @@ final class BackupOperator implements Workload {
     at.admin()
         .backup(target, isFull, progress -> hurryIf(progress.total() == 0))
         .thenAccept(result -> {
-          if (result instanceof AdminResult.Done<Backup> done) {
-            began.put(target + done.value().id(), asked);
-          } else if (result instanceof AdminResult.Refused) {
-            world.count(BackupCase.BACKUP_REFUSED);
-          } else {
-            world.count(BackupCase.BACKUP_ENDED_WITH_ITS_NODE);
+          switch (result) {
+            case AdminResult.Done<Backup>(Backup backup) -> began.put(target + backup.id(), asked);
+            case AdminResult.Refused<Backup> _ -> world.count(BackupCase.BACKUP_REFUSED);
+            case AdminResult.Unknown<Backup> _ ->
+                world.count(BackupCase.BACKUP_ENDED_WITH_ITS_NODE);
           }
           world.trace().record(at.node().value(), "backup", result);
         });

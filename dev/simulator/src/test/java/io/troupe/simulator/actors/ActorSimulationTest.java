@@ -58,15 +58,29 @@ class ActorSimulationTest {
     GROUP.runSeeds(MIN_SEEDS + 1, SEEDS_OF_CI - MIN_SEEDS);
   }
 
-  /** Only one drawn scenario in about seventy has this. Of two nodes, one is a follower. */
   @Test
   @Tag("ci")
-  void an_old_copy_of_a_disk_is_noticed() {
+  void a_leader_notices_an_old_copy_that_is_too_recent_for_the_witnesses() {
+    Coverage coverage = withOldCopies(Duration.ofMillis(200));
+
+    assertThat(coverage.of(Sometimes.OLD_COPY_NOTICED)).isPositive();
+  }
+
+  @Test
+  @Tag("ci")
+  void an_old_copy_that_the_witnesses_notice_is_renewed_like_a_lost_disk() {
+    Coverage coverage = withOldCopies(Duration.ofSeconds(3));
+
+    assertThat(coverage.of(Sometimes.WIPED_NODE_REPLACED)).isEqualTo(2);
+  }
+
+  /** Only one drawn scenario in about seventy has this. Of two nodes, one is a follower. */
+  private static Coverage withOldCopies(Duration age) {
     FaultPlan calm = FaultPlan.calm();
     List<FaultPlan.Timed> copies =
         List.of(
-            new FaultPlan.Timed(nanos(2), new DiskFault.OldCopy(0, nanos(1), nanos(1))),
-            new FaultPlan.Timed(nanos(7), new DiskFault.OldCopy(1, nanos(1), nanos(1))));
+            new FaultPlan.Timed(nanos(2), new DiskFault.OldCopy(0, age.toNanos(), nanos(1))),
+            new FaultPlan.Timed(nanos(9), new DiskFault.OldCopy(1, age.toNanos(), nanos(1))));
 
     SimulationResult result =
         ActorSimulation.run(
@@ -74,12 +88,12 @@ class ActorSimulationTest {
                 Recipe.of(1),
                 3,
                 false,
-                nanos(11),
+                nanos(15),
                 Duration.ofMillis(50).toNanos(),
                 ConfigFactory.empty(),
                 new FaultPlan(calm.network(), calm.schedule(), calm.disk(), copies)));
 
-    assertThat(result.coverage().of(Sometimes.OLD_COPY_NOTICED)).isPositive();
+    return result.coverage();
   }
 
   /** The journal gives up the write first, and then cannot be read back for as long. */

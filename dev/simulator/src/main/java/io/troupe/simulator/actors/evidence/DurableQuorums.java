@@ -28,11 +28,11 @@ final class DurableQuorums {
   }
 
   void durable(NodeId node, LogEvent event) {
-    if (event instanceof LogEvent.VoteCast vote) {
-      votes.computeIfAbsent(vote, any -> new HashSet<>()).add(node);
-    } else if (event instanceof LogEvent.FrameAppended it
-        && it.frame().lastIndex() > committedIndex) {
-      frames.computeIfAbsent(it.frame().last(), any -> new HashSet<>()).add(node);
+    switch (event) {
+      case LogEvent.VoteCast vote -> votes.computeIfAbsent(vote, _ -> new HashSet<>()).add(node);
+      case LogEvent.FrameAppended it when it.frame().lastIndex() > committedIndex ->
+          frames.computeIfAbsent(it.frame().last(), _ -> new HashSet<>()).add(node);
+      default -> {}
     }
   }
 

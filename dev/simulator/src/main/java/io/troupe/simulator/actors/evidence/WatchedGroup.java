@@ -36,54 +36,57 @@ final class WatchedGroup {
   }
 
   void stepped(NodeId node, RaftInput input, List<Output> outputs) {
-    if (input instanceof RaftInput.Received it) {
-      received(node, it.from(), it.message());
-    } else if (input instanceof RaftInput.TransferLeadership) {
-      leases.givenUp(node);
+    switch (input) {
+      case RaftInput.Received it -> received(node, it.from(), it.message());
+      case RaftInput.TransferLeadership _ -> leases.givenUp(node);
+      default -> {}
     }
     for (Output output : outputs) {
-      if (output instanceof Output.Persist it) {
-        it.events().forEach(event -> written(node, event));
-      } else if (output instanceof Output.RoleChanged it) {
-        terms.put(node, it.term());
+      switch (output) {
+        case Output.Persist it -> it.events().forEach(event -> written(node, event));
+        case Output.RoleChanged it -> terms.put(node, it.term());
+        default -> {}
       }
     }
     for (Output output : outputs) {
-      if (output instanceof Output.Send it) {
-        sent(node, it.to(), it.message());
-      } else if (output instanceof Output.Apply it) {
-        applied(node, it.frames());
-      } else if (output instanceof Output.ReadReady it) {
-        leases.granted(node, terms.getOrDefault(node, 0L), it.leaseUntilNanos());
+      switch (output) {
+        case Output.Send it -> sent(node, it.to(), it.message());
+        case Output.Apply it -> applied(node, it.frames());
+        case Output.ReadReady it ->
+            leases.granted(node, terms.getOrDefault(node, 0L), it.leaseUntilNanos());
+        default -> {}
       }
     }
   }
 
   private void received(NodeId node, NodeId from, RaftMessage message) {
-    if (message instanceof RaftMessage.AppendAccepted it && it.support() != 0) {
-      leases.followed(node, it.term(), from, it.support());
-    } else if (message instanceof RaftMessage.VoteReply it && it.granted()) {
-      promises.voteReceived(node, from, it);
-    } else if (message instanceof RaftMessage.TimeoutNow
-        || (message instanceof RaftMessage.RequestVote it && it.transfer())) {
-      promises.released(node);
+    switch (message) {
+      case RaftMessage.AppendAccepted it when it.support() != 0 ->
+          leases.followed(node, it.term(), from, it.support());
+      case RaftMessage.VoteReply it when it.granted() -> promises.voteReceived(node, from, it);
+      case RaftMessage.TimeoutNow _ -> promises.released(node);
+      case RaftMessage.RequestVote it when it.transfer() -> promises.released(node);
+      default -> {}
     }
   }
 
   private void written(NodeId node, LogEvent event) {
-    if (event instanceof LogEvent.FrameAppended it) {
-      members.appended(it.frame());
-    } else if (event instanceof LogEvent.VoteCast it && it.candidate().equals(node)) {
-      promises.stood(node, it.term());
+    switch (event) {
+      case LogEvent.FrameAppended it -> members.appended(it.frame());
+      case LogEvent.VoteCast it when it.candidate().equals(node) -> promises.stood(node, it.term());
+      default -> {}
     }
   }
 
   private void sent(NodeId node, NodeId to, RaftMessage message) {
-    if (message instanceof RaftMessage.AppendAccepted it && it.support() != 0) {
-      promises.promised(node, to, it.support());
-    } else if (message instanceof RaftMessage.VoteReply it && it.granted()) {
-      disks.voteSent(node, it.term(), to);
-      promises.voteSent(node, it);
+    switch (message) {
+      case RaftMessage.AppendAccepted it when it.support() != 0 ->
+          promises.promised(node, to, it.support());
+      case RaftMessage.VoteReply it when it.granted() -> {
+        disks.voteSent(node, it.term(), to);
+        promises.voteSent(node, it);
+      }
+      default -> {}
     }
   }
 

@@ -395,9 +395,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private static Optional<RingState> reply(Outcome<RingState> outcome) {
-    return outcome.match(
-        committed -> Optional.of(committed.reply()),
-        rejected -> Optional.empty(),
-        unknown -> Optional.empty());
+    return outcome instanceof Outcome.Committed<RingState> committed
+        ? Optional.of(committed.reply())
+        : Optional.empty();
   }
 }
