@@ -92,16 +92,18 @@ public final class ProjectionSlot {
 
   private Object offsetFor(Position position, long number) {
     Object stored = StoredOffsets.of(position).orElse(Offset.sequence(0));
-    if (position.hasFeed() || stored instanceof Sequence) {
+    if (position.hasFeed()) {
       return Offset.sequence(number);
-    } else if (stored instanceof Long) {
-      return number;
-    } else if (stored instanceof Integer && number == (int) number) {
-      return (int) number;
     }
-    throw new UnsupportedOperationException(
-        "the %s has offsets of %s, and %d is none: use ProjectionManagement.updateOffset"
-            .formatted(slot, stored.getClass(), number));
+    return switch (stored) {
+      case Sequence _ -> Offset.sequence(number);
+      case Long _ -> number;
+      case Integer _ when number == (int) number -> (int) number;
+      default ->
+          throw new UnsupportedOperationException(
+              "the %s has offsets of %s, and %d is none: use ProjectionManagement.updateOffset"
+                  .formatted(slot, stored.getClass(), number));
+    };
   }
 
   /** Stores an offset unless one was ever stored or cleared. */

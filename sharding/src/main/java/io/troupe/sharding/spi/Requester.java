@@ -3,7 +3,6 @@ package io.troupe.sharding.spi;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The sender of an {@link Order}. It belongs to the thread that calls the admin API, so that no
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param job the entry of the {@link JobList} that the requester has begun, and will end itself
  */
 public record Requester(String who, String from, Optional<String> job) {
-  private static final ThreadLocal<@Nullable Requester> CURRENT = new ThreadLocal<>();
+  private static final ScopedValue<Requester> CURRENT = ScopedValue.newInstance();
   private static final Set<String> ADMIN_API =
       Set.of("io.troupe.sharding.ShardingAdmin", "io.troupe.sharding.EventCopy");
 
@@ -24,8 +23,7 @@ public record Requester(String who, String from, Optional<String> job) {
 
   /** Returns the requester for whom this thread works, which by default is the application. */
   public static Requester current() {
-    Requester set = CURRENT.get();
-    return set != null ? set : new Requester("application", callingMethod());
+    return CURRENT.isBound() ? CURRENT.get() : new Requester("application", callingMethod());
   }
 
   /** Returns a person or a service that the application names. */
@@ -39,13 +37,7 @@ public record Requester(String who, String from, Optional<String> job) {
 
   /** Runs calls on this thread, with this as the {@linkplain #current current} requester. */
   public <T> T run(Supplier<T> calls) {
-    Requester outer = CURRENT.get();
-    CURRENT.set(this);
-    try {
-      return calls.get();
-    } finally {
-      CURRENT.set(outer);
-    }
+    return ScopedValue.where(CURRENT, this).call(calls::get);
   }
 
   private static String callingMethod() {

@@ -168,14 +168,13 @@ public final class StateComparison {
       return IntStream.range(0, Array.getLength(value))
           .mapToObj(at -> Array.get(value, at))
           .toList();
-    } else if (value instanceof scala.collection.Map<?, ?> map) {
-      return CollectionConverters.asJava(map);
-    } else if (value instanceof scala.collection.Set<?> set) {
-      return CollectionConverters.asJava(set);
     }
-    return value instanceof scala.collection.Iterable<?> all
-        ? CollectionConverters.asJavaCollection(all)
-        : value;
+    return switch (value) {
+      case scala.collection.Map<?, ?> map -> CollectionConverters.asJava(map);
+      case scala.collection.Set<?> set -> CollectionConverters.asJava(set);
+      case scala.collection.Iterable<?> all -> CollectionConverters.asJavaCollection(all);
+      default -> value;
+    };
   }
 
   private Optional<String> compareParts(String path, Object a, Object b) {

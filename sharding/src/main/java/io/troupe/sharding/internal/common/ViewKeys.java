@@ -50,19 +50,23 @@ public final class ViewKeys {
   public static ByteString encode(List<Object> parts) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (Object part : parts) {
-      if (part instanceof Long number) {
-        out.write(NUMBER);
-        out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(number ^ Long.MIN_VALUE).array());
-      } else if (part instanceof Instant time) {
-        out.write(TIME);
-        out.writeBytes(
-            ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
-                .putLong(time.getEpochSecond() ^ Long.MIN_VALUE)
-                .putInt(time.getNano())
-                .array());
-      } else {
-        out.write(TEXT);
-        writeText((String) part, out);
+      switch (part) {
+        case Long number -> {
+          out.write(NUMBER);
+          out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(number ^ Long.MIN_VALUE).array());
+        }
+        case Instant time -> {
+          out.write(TIME);
+          out.writeBytes(
+              ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+                  .putLong(time.getEpochSecond() ^ Long.MIN_VALUE)
+                  .putInt(time.getNano())
+                  .array());
+        }
+        default -> {
+          out.write(TEXT);
+          writeText((String) part, out);
+        }
       }
     }
     return ByteString.copyFrom(out.toByteArray());

@@ -91,12 +91,11 @@ public class EntityMessageSerializer extends SerializerWithStringManifest {
    */
   @Override
   public byte[] toBinary(Object object) {
-    if (object instanceof KeyedAnswer answer) {
-      return answer.outcome().toByteArray();
-    }
-    return object instanceof Batch batch
-        ? batch.content().toByteArray()
-        : envelope((RegionMessage) object).build().toByteArray();
+    return switch (object) {
+      case KeyedAnswer answer -> answer.outcome().toByteArray();
+      case Batch batch -> batch.content().toByteArray();
+      default -> envelope((RegionMessage) object).build().toByteArray();
+    };
   }
 
   /** Returns a message as part of a batch. Throws as {@link #toBinary} does. */
@@ -138,13 +137,15 @@ public class EntityMessageSerializer extends SerializerWithStringManifest {
             .setShard(origin.shard())
             .setNode(origin.node().value())
             .setQuestion(origin.question());
-    if (object instanceof HostFound found) {
-      envelope.setHost(found.host()).setHasType(found.hasType());
-      found.leader().map(NodeId::value).ifPresent(envelope::setLeader);
-    } else if (object instanceof ToHost sent) {
-      write(sent.message(), envelope.setHost(sent.host()).setSupport(sent.support()));
-    } else if (object instanceof Returned returned) {
-      write(returned.message(), envelope);
+    switch (object) {
+      case FindHost _ -> {}
+      case HostFound found -> {
+        envelope.setHost(found.host()).setHasType(found.hasType());
+        found.leader().map(NodeId::value).ifPresent(envelope::setLeader);
+      }
+      case ToHost sent ->
+          write(sent.message(), envelope.setHost(sent.host()).setSupport(sent.support()));
+      case Returned returned -> write(returned.message(), envelope);
     }
     return envelope;
   }

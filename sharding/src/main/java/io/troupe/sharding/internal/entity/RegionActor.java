@@ -340,15 +340,17 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   /** Questions and answers need no report: the route asks again. */
   private void drop(RegionMessage message, String why) {
-    if (message instanceof ToHost sent) {
-      Optional<String> fault = BatchedTraffic.faultOfMessage(why);
-      if (sent.message().content() instanceof Keyed && fault.isPresent()) {
-        backlog.refuse(sent.message(), fault.get());
-      } else {
-        backlog.drop(sent.message(), why);
+    switch (message) {
+      case ToHost sent -> {
+        Optional<String> fault = BatchedTraffic.faultOfMessage(why);
+        if (sent.message().content() instanceof Keyed && fault.isPresent()) {
+          backlog.refuse(sent.message(), fault.get());
+        } else {
+          backlog.drop(sent.message(), why);
+        }
       }
-    } else if (message instanceof Returned returned) {
-      backlog.drop(returned.message(), why);
+      case Returned returned -> backlog.drop(returned.message(), why);
+      case FindHost _, HostFound _ -> {}
     }
     keepTrying();
   }

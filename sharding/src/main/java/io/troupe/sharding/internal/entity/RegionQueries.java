@@ -56,18 +56,20 @@ final class RegionQueries {
   /** Returns an actor that passes the typed queries on to the region of their type, if any. */
   static Behavior<ClusterShardingQuery> typed(Function<String, Optional<ActorRef>> regions) {
     return Behaviors.receiveMessage(query -> {
-      if (query instanceof GetShardRegionState get) {
-        passOn(
-            regions.apply(get.entityTypeKey().name()),
-            ShardRegion.getShardRegionStateInstance(),
-            new CurrentShardRegionState(immutable(List.of())),
-            Adapter.toClassic(get.replyTo()));
-      } else if (query instanceof GetClusterShardingStats get) {
-        passOn(
-            regions.apply(get.entityTypeKey().name()),
-            new ShardRegion.GetClusterShardingStats(get.timeout()),
-            new ClusterShardingStats(immutable(Map.of())),
-            Adapter.toClassic(get.replyTo()));
+      switch (query) {
+        case GetShardRegionState get ->
+            passOn(
+                regions.apply(get.entityTypeKey().name()),
+                ShardRegion.getShardRegionStateInstance(),
+                new CurrentShardRegionState(immutable(List.of())),
+                Adapter.toClassic(get.replyTo()));
+        case GetClusterShardingStats get ->
+            passOn(
+                regions.apply(get.entityTypeKey().name()),
+                new ShardRegion.GetClusterShardingStats(get.timeout()),
+                new ClusterShardingStats(immutable(Map.of())),
+                Adapter.toClassic(get.replyTo()));
+        default -> {}
       }
       return Behaviors.same();
     });
@@ -86,23 +88,29 @@ final class RegionQueries {
    * @param running the shards in which this node runs entities of the type
    */
   void answer(ShardRegionQuery query, Set<Integer> running, ActorRef replyTo, ActorRef region) {
-    if (query instanceof ShardRegion.GetClusterShardingStats get) {
-      clusterStats(DurationConverters.toJava(get.timeout()))
-          .thenAccept(stats -> replyTo.tell(stats, region));
-    } else if (query instanceof ShardRegion.GetShardRegionStats$) {
-      Map<String, Object> counts = new HashMap<>();
-      entities(running).forEach((shard, ids) -> counts.put(shard, ids.size()));
-      replyTo.tell(new ShardRegionStats(immutable(counts)), region);
-    } else if (query instanceof ShardRegion.GetShardRegionState$) {
-      List<ShardRegion.ShardState> shards =
-          entities(running).entrySet().stream()
-              .map(shard -> new ShardRegion.ShardState(shard.getKey(), immutable(shard.getValue())))
-              .toList();
-      replyTo.tell(new CurrentShardRegionState(immutable(shards)), region);
-    } else if (query instanceof ShardRegion.GetCurrentRegions$) {
-      replyTo.tell(new ShardRegion.CurrentRegions(immutable(nodes())), region);
-    } else if (RegionStatus.isQuery(query)) {
-      replyTo.tell(RegionStatus.reply(type, access.open().toCompletableFuture().isDone()), region);
+    switch (query) {
+      case ShardRegion.GetClusterShardingStats get ->
+          clusterStats(DurationConverters.toJava(get.timeout()))
+              .thenAccept(stats -> replyTo.tell(stats, region));
+      case ShardRegion.GetShardRegionStats$ _ -> {
+        Map<String, Object> counts = new HashMap<>();
+        entities(running).forEach((shard, ids) -> counts.put(shard, ids.size()));
+        replyTo.tell(new ShardRegionStats(immutable(counts)), region);
+      }
+      case ShardRegion.GetShardRegionState$ _ -> {
+        List<ShardRegion.ShardState> shards =
+            entities(running).entrySet().stream()
+                .map(shard ->
+                    new ShardRegion.ShardState(shard.getKey(), immutable(shard.getValue())))
+                .toList();
+        replyTo.tell(new CurrentShardRegionState(immutable(shards)), region);
+      }
+      case ShardRegion.GetCurrentRegions$ _ ->
+          replyTo.tell(new ShardRegion.CurrentRegions(immutable(nodes())), region);
+      case ShardRegionQuery _ when RegionStatus.isQuery(query) ->
+          replyTo.tell(
+              RegionStatus.reply(type, access.open().toCompletableFuture().isDone()), region);
+      default -> {}
     }
   }
 

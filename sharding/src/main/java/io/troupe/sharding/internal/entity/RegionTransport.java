@@ -129,12 +129,12 @@ final class RegionTransport {
   }
 
   private Behavior<Object> onMessage(Object message) {
-    if (message instanceof Batch batch) {
-      batches.receive(batch.content());
-    } else if (message instanceof RegionMessage single) {
-      toRegion(single);
-    } else {
-      return Behaviors.unhandled();
+    switch (message) {
+      case Batch batch -> batches.receive(batch.content());
+      case RegionMessage single -> toRegion(single);
+      default -> {
+        return Behaviors.unhandled();
+      }
     }
     return Behaviors.same();
   }
@@ -155,9 +155,11 @@ final class RegionTransport {
 
   /** Artery cannot tell, as it does not look into the messages of regions. */
   private static boolean isPossiblyHarmful(RegionMessage message) {
-    return (message instanceof ToHost sent && sent.message().content() instanceof PossiblyHarmful)
-        || (message instanceof Returned back
-            && back.message().content() instanceof PossiblyHarmful);
+    return switch (message) {
+      case ToHost sent -> sent.message().content() instanceof PossiblyHarmful;
+      case Returned back -> back.message().content() instanceof PossiblyHarmful;
+      case FindHost _, HostFound _ -> false;
+    };
   }
 
   private void drop(RegionMessage message, String why) {
@@ -171,10 +173,11 @@ final class RegionTransport {
 
   /** Returns the answer of a node that runs no entities of the message's type. */
   static Optional<RegionMessage> refusal(RegionMessage message) {
-    Origin origin = message.origin();
-    if (message instanceof FindHost) {
-      return Optional.of(new HostFound(origin, RegionMessage.NO_HOST, false, Optional.empty()));
-    }
-    return message instanceof ToHost sent ? Optional.of(sent.returned()) : Optional.empty();
+    return switch (message) {
+      case FindHost(Origin origin) ->
+          Optional.of(new HostFound(origin, RegionMessage.NO_HOST, false, Optional.empty()));
+      case ToHost sent -> Optional.of(sent.returned());
+      case HostFound _, Returned _ -> Optional.empty();
+    };
   }
 }

@@ -35,8 +35,8 @@ public final class AskReplies {
   private static final String TEMP = "temp";
   private static final String NAME = "troupe-replies";
 
-  /** Set while this thread serializes a command for another node. */
-  private static final ThreadLocal<@Nullable Destination> DESTINATION = new ThreadLocal<>();
+  /** Bound while this thread serializes a command for another node. */
+  private static final ScopedValue<Destination> DESTINATION = ScopedValue.newInstance();
 
   /** Another node that has asked. */
   public interface Asker {
@@ -60,12 +60,7 @@ public final class AskReplies {
 
     /** Returns what {@code serialize} makes of a command for this node. */
     public <T> T write(Supplier<T> serialize) {
-      DESTINATION.set(this);
-      try {
-        return serialize.get();
-      } finally {
-        DESTINATION.set(null);
-      }
+      return ScopedValue.where(DESTINATION, this).call(serialize::get);
     }
   }
 
@@ -125,11 +120,10 @@ public final class AskReplies {
     @Override
     @SuppressWarnings("ReferenceEquality") // a JVM may have several ActorSystems
     public ActorPath path() {
-      Destination destination = DESTINATION.get();
       ActorPath path = ask.path();
-      return destination == null || destination.provider != ask.provider()
-          ? path
-          : destination.parent.child(path.name());
+      return DESTINATION.isBound() && DESTINATION.get().provider == ask.provider()
+          ? DESTINATION.get().parent.child(path.name())
+          : path;
     }
   }
 

@@ -60,16 +60,16 @@ record ClaimedSource<O, E>(
   }
 
   private boolean isNew(E envelope) {
-    String id;
-    if (envelope instanceof EventEnvelope<?> event) {
-      id = event.persistenceId();
-    } else if (envelope instanceof DurableStateChange<?> change) {
-      id = change.persistenceId();
-    } else {
-      return true;
-    }
-    return !(all.extractOffset(envelope) instanceof Sequence offset
-        && claim.join().isHandled(Math.abs(id.hashCode() % SLICES), offset.value()));
+    return switch (envelope) {
+      case EventEnvelope<?> event -> !isHandled(event.persistenceId(), envelope);
+      case DurableStateChange<?> change -> !isHandled(change.persistenceId(), envelope);
+      default -> true;
+    };
+  }
+
+  private boolean isHandled(String id, E envelope) {
+    return all.extractOffset(envelope) instanceof Sequence offset
+        && claim.join().isHandled(Math.abs(id.hashCode() % SLICES), offset.value());
   }
 
   @Override

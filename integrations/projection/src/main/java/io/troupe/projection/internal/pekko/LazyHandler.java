@@ -36,18 +36,20 @@ final class LazyHandler<E> implements Handler<E> {
   @SuppressWarnings("unchecked") // the envelopes are only passed on
   static HandlerStrategy around(
       HandlerStrategy own, HandlerActor actor, ExecutionContext executor) {
-    if (own instanceof SingleHandlerStrategy<?>) {
-      SingleHandlerStrategy<Object> single = (SingleHandlerStrategy<Object>) own;
-      return new SingleHandlerStrategy<Object>(
-          () -> new LazyHandler<>(single.handlerFactory(), actor, executor));
-    } else if (own instanceof GroupedHandlerStrategy<?>) {
-      GroupedHandlerStrategy<Object> grouped = (GroupedHandlerStrategy<Object>) own;
-      return new GroupedHandlerStrategy<Object>(
-          () -> new LazyHandler<>(grouped.handlerFactory(), actor, executor),
-          grouped.afterEnvelopes(),
-          grouped.orAfterDuration());
-    }
-    return own;
+    return switch (own) {
+      case SingleHandlerStrategy<?> single ->
+          new SingleHandlerStrategy<Object>(() ->
+              new LazyHandler<>(
+                  ((SingleHandlerStrategy<Object>) single).handlerFactory(), actor, executor));
+      case GroupedHandlerStrategy<?> grouped ->
+          new GroupedHandlerStrategy<Object>(
+              () ->
+                  new LazyHandler<>(
+                      ((GroupedHandlerStrategy<Object>) grouped).handlerFactory(), actor, executor),
+              grouped.afterEnvelopes(),
+              grouped.orAfterDuration());
+      default -> own;
+    };
   }
 
   @Override

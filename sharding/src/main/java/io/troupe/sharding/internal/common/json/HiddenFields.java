@@ -105,19 +105,17 @@ public final class HiddenFields {
   private static Optional<Iterator<?>> itemsOf(Object value) {
     if (VALUES.stream().anyMatch(it -> it.isInstance(value))) {
       return Optional.of(Collections.emptyIterator());
-    } else if (value instanceof Collection<?> items) {
-      return Optional.of(items.iterator());
-    } else if (value instanceof Map<?, ?> map) {
-      return Optional.of(Stream.concat(map.keySet().stream(), map.values().stream()).iterator());
-    } else if (value instanceof Optional<?> optional) {
-      return Optional.of(optional.stream().iterator());
-    } else if (value instanceof scala.collection.Iterable<?> items
-        && !items.toString().contains("<not computed>")) {
-      return Optional.of(CollectionConverters.asJava(items.iterator()));
     }
-    return value instanceof Product product
-        ? Optional.of(CollectionConverters.asJava(product.productIterator()))
-        : Optional.empty();
+    return switch (value) {
+      case Collection<?> items -> Optional.of(items.iterator());
+      case Map<?, ?> map ->
+          Optional.of(Stream.concat(map.keySet().stream(), map.values().stream()).iterator());
+      case Optional<?> optional -> Optional.of(optional.stream().iterator());
+      case scala.collection.Iterable<?> items when !items.toString().contains("<not computed>") ->
+          Optional.of(CollectionConverters.asJava(items.iterator()));
+      case Product product -> Optional.of(CollectionConverters.asJava(product.productIterator()));
+      case null, default -> Optional.empty();
+    };
   }
 
   /**

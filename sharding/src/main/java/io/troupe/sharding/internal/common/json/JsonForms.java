@@ -41,13 +41,16 @@ public final class JsonForms {
    * @throws IOException if the JSON is longer, or cannot be written, as that of a cyclic object
    */
   public Optional<String> of(Object value, int maxCharacters) throws IOException {
-    if (value instanceof Long || value instanceof Integer || value instanceof Boolean) {
-      return Optional.of(value.toString());
-    } else if (value instanceof Optional<?> optional) {
-      return optional.isPresent() ? of(optional.get(), maxCharacters) : Optional.of("null");
-    } else if (value instanceof scala.Option<?> option) {
-      return of(OptionConverters.toJava(option), maxCharacters);
-    }
+    return switch (value) {
+      case Long _, Integer _, Boolean _ -> Optional.of(value.toString());
+      case Optional<?> optional ->
+          optional.isPresent() ? of(optional.get(), maxCharacters) : Optional.of("null");
+      case scala.Option<?> option -> of(OptionConverters.toJava(option), maxCharacters);
+      default -> ofObject(value, maxCharacters);
+    };
+  }
+
+  private Optional<String> ofObject(Object value, int maxCharacters) throws IOException {
     JsonText out = new JsonText(maxCharacters);
     Form form = forms.computeIfAbsent(value.getClass(), type -> formOf(value));
     try {

@@ -67,12 +67,12 @@ public final class LinkedJackson {
     try {
       write.invoke(writer, value, out);
     } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof RuntimeException failure) {
-        throw failure;
-      } else if (e.getCause() instanceof Error failure) {
-        throw failure;
+      switch (e.getCause()) {
+        case RuntimeException failure -> throw failure;
+        case Error failure -> throw failure;
+        case IOException failure -> throw failure;
+        case null, default -> throw new IOException(e.getCause());
       }
-      throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(e);
     }

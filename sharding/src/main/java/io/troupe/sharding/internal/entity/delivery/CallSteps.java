@@ -143,18 +143,22 @@ final class CallSteps implements CallAttempt.Steps {
     long now = timeOfDay.getAsLong();
     if (request == null) {
       return retrySoon(call, UNREADABLE + logged(cause), false, now);
-    } else if (cause instanceof DurableCall.FinalFailure last) {
-      String message = String.valueOf(last.getMessage());
-      String key = call.getCall().getKey();
-      CallResult whole = outcomeOf(null, new DurableCall.Failure(last.effect(), message, key));
-      return whole instanceof CallResult.Retry && message.length() > RowLimits.MAX_REASON_CHARS
-          ? outcomeOf(null, new DurableCall.Failure(last.effect(), cut(message), key))
-          : whole;
-    } else if (cause instanceof DurableCall.RetryAfter named) {
-      long next = CallTimes.afterNamedPause(call, policy, named.pause(), now);
-      return new CallResult.Retry(cut(textOf(cause)), next, CallResult.Pause.NAMED, false);
     }
-    return retryByPolicy(call, policy, logged(cause), now);
+    return switch (cause) {
+      case DurableCall.FinalFailure last -> {
+        String message = String.valueOf(last.getMessage());
+        String key = call.getCall().getKey();
+        CallResult whole = outcomeOf(null, new DurableCall.Failure(last.effect(), message, key));
+        yield whole instanceof CallResult.Retry && message.length() > RowLimits.MAX_REASON_CHARS
+            ? outcomeOf(null, new DurableCall.Failure(last.effect(), cut(message), key))
+            : whole;
+      }
+      case DurableCall.RetryAfter named -> {
+        long next = CallTimes.afterNamedPause(call, policy, named.pause(), now);
+        yield new CallResult.Retry(cut(textOf(cause)), next, CallResult.Pause.NAMED, false);
+      }
+      default -> retryByPolicy(call, policy, logged(cause), now);
+    };
   }
 
   static CallResult.Retry retryByPolicy(

@@ -222,17 +222,19 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   }
 
   private void take(DueFeed.Item item) {
-    if (item instanceof DueFeed.Change change) {
-      onChange(change.before(), change.after());
-    } else if (item instanceof DueFeed.Range range) {
-      queues.add(range, nowMillis);
-      if (range.index() == DueOrder.FAILING && range.covers(unchecked)) {
-        unchecked = range.until();
-        range.deliveries().forEach(this::checkPause);
+    switch (item) {
+      case DueFeed.Change change -> onChange(change.before(), change.after());
+      case DueFeed.Range range -> {
+        queues.add(range, nowMillis);
+        if (range.index() == DueOrder.FAILING && range.covers(unchecked)) {
+          unchecked = range.until();
+          range.deliveries().forEach(this::checkPause);
+        }
       }
-    } else {
-      calls.forgetResults();
-      startOver();
+      case DueFeed.Gap _ -> {
+        calls.forgetResults();
+        startOver();
+      }
     }
   }
 

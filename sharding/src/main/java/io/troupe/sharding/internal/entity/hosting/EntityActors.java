@@ -135,13 +135,18 @@ final class EntityActors {
     entity.usedNanos = clock.getAsLong();
     limit.used(message.entityId());
     ActorRef sender = message.sender();
-    if (message.content() instanceof Keyed) {
-      envelopes.apply(sent).ifPresent(envelope -> entity.actor.tell(envelope, ActorRef.noSender()));
-    } else if (!(message.content() instanceof ShardRegion.StartEntity)) {
-      entity.actor.tell(message.content(), sender);
-    } else if (sender != null) {
-      String shard = String.valueOf(sent.origin().shard());
-      sender.tell(new ShardRegion.StartEntityAck(message.entityId(), shard), host);
+    switch (message.content()) {
+      case Keyed _ ->
+          envelopes
+              .apply(sent)
+              .ifPresent(envelope -> entity.actor.tell(envelope, ActorRef.noSender()));
+      case ShardRegion.StartEntity _ -> {
+        if (sender != null) {
+          String shard = String.valueOf(sent.origin().shard());
+          sender.tell(new ShardRegion.StartEntityAck(message.entityId(), shard), host);
+        }
+      }
+      case Object content -> entity.actor.tell(content, sender);
     }
     return true;
   }

@@ -193,21 +193,17 @@ public final class Hosts {
   }
 
   public void on(Command command) {
-    if (command instanceof Undelivered undelivered) {
-      host(undelivered.shard()).onUndelivered(undelivered.messages());
-    } else if (command instanceof HostStopped stopped) {
-      onHostStopped(stopped.shard());
-    } else if (command instanceof HandOver handOver) {
-      onHandOver(handOver);
-    } else if (command instanceof HandOverTimeout timeout) {
-      host(timeout.shard()).onHandOverTimeout();
-    } else if (command instanceof Resume resume) {
-      host(resume.shard()).resume();
-      startHostIfNeeded(resume.shard());
-    } else if (command instanceof Held held) {
-      startHost(held.shard());
-    } else if (command instanceof StopAll stop) {
-      onStopAll(stop.stopped());
+    switch (command) {
+      case Undelivered(int shard, List<ToHost> messages) -> host(shard).onUndelivered(messages);
+      case HostStopped(int shard) -> onHostStopped(shard);
+      case HandOver handOver -> onHandOver(handOver);
+      case HandOverTimeout(int shard) -> host(shard).onHandOverTimeout();
+      case Resume(int shard) -> {
+        host(shard).resume();
+        startHostIfNeeded(shard);
+      }
+      case Held(int shard) -> startHost(shard);
+      case StopAll stop -> onStopAll(stop.stopped());
     }
   }
 

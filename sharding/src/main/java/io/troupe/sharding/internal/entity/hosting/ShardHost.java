@@ -97,12 +97,11 @@ final class ShardHost {
   }
 
   void deliver(ToHost sent) {
-    if (state instanceof Running host && host.id() == sent.host()) {
-      host.actor().tell(new HostActor.Deliver(sent));
-    } else if (state instanceof Returning host && host.late().size() < maxLate) {
-      host.late().add(sent);
-    } else {
-      giveBack.accept(sent);
+    switch (state) {
+      case Running host when host.id() == sent.host() ->
+          host.actor().tell(new HostActor.Deliver(sent));
+      case Returning host when host.late().size() < maxLate -> host.late().add(sent);
+      case Absent _, Running _, Returning _, Stopping _ -> giveBack.accept(sent);
     }
   }
 
@@ -164,11 +163,11 @@ final class ShardHost {
   }
 
   private Optional<EntityLease> lease() {
-    if (state instanceof Returning host) {
-      return Optional.of(host.lease());
-    } else if (state instanceof Stopping host) {
-      return Optional.of(host.lease());
-    }
-    return running().map(Running::lease);
+    return switch (state) {
+      case Absent _ -> Optional.empty();
+      case Running host -> Optional.of(host.lease());
+      case Returning host -> Optional.of(host.lease());
+      case Stopping host -> Optional.of(host.lease());
+    };
   }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * entity shows {@link #around} which entity runs on the thread.
  */
 public final class OnceBehaviors {
-  private static final ThreadLocal<@Nullable Running> RUNNING = new ThreadLocal<>();
+  private static final ScopedValue<Running> RUNNING = ScopedValue.newInstance();
 
   private OnceBehaviors() {}
 
@@ -34,11 +34,10 @@ public final class OnceBehaviors {
   @SuppressWarnings("unchecked") // the copy takes the same commands
   public static <M> Behavior<M> around(Behavior<M> behavior) {
     return Behaviors.setup(context -> {
-      Running entity = RUNNING.get();
-      if (entity == null || !context.getSelf().equals(entity.self)) {
+      if (!RUNNING.isBound() || !context.getSelf().equals(RUNNING.get().self)) {
         return behavior;
       }
-      return (Behavior<M>) InnerBehavior.changed((Behavior<Object>) behavior, entity);
+      return (Behavior<M>) InnerBehavior.changed((Behavior<Object>) behavior, RUNNING.get());
     });
   }
 
@@ -160,17 +159,11 @@ public final class OnceBehaviors {
     }
 
     private Behavior<Object> run(Supplier<Behavior<Object>> step) {
-      Running outer = RUNNING.get();
-      RUNNING.set(this);
-      try {
-        Behavior<Object> next = step.get();
-        if (refusal != null) {
-          throw refusal;
-        }
-        return next;
-      } finally {
-        RUNNING.set(outer);
+      Behavior<Object> next = ScopedValue.where(RUNNING, this).call(step::get);
+      if (refusal != null) {
+        throw refusal;
       }
+      return next;
     }
   }
 }

@@ -103,10 +103,11 @@ public final class KeySearch {
   }
 
   private static String kindOf(Object part) {
-    if (part instanceof Instant) {
-      return "a time, such as 2030-01-31 or 2030-01-31T12:00:00Z";
-    }
-    return part instanceof Long ? "a whole number, such as 42" : "a text";
+    return switch (part) {
+      case Instant _ -> "a time, such as 2030-01-31 or 2030-01-31T12:00:00Z";
+      case Long _ -> "a whole number, such as 42";
+      default -> "a text";
+    };
   }
 
   private CompletionStage<Optional<List<Object>>> firstKeyIn(Range range) {

@@ -177,30 +177,28 @@ final class Claims {
    *     follows that, and this node has written none since, the shard is not asked again
    */
   CompletionStage<Taken> confirm(String id, Taken taken, long snapshotNr) {
-    if (taken instanceof ByClaim own) {
-      return plugins
-          .shardOf(id)
-          .thenCompose(shard -> shard.newest(id, own.claim()))
-          .thenApply(reply -> new ByClaim(own.claim(), Results.newest(reply), own.isFenced()));
-    }
     int ended = endedWrites.get(counterOf(id));
-    if (taken instanceof Guest guest) {
-      return guest.endedWrites() == ended
-          ? CompletableFuture.completedStage(guest)
-          : plugins
+    return switch (taken) {
+      case ByClaim own ->
+          plugins
+              .shardOf(id)
+              .thenCompose(shard -> shard.newest(id, own.claim()))
+              .thenApply(reply -> new ByClaim(own.claim(), Results.newest(reply), own.isFenced()));
+      case Guest guest when guest.endedWrites() == ended -> CompletableFuture.completedStage(taken);
+      case Guest guest ->
+          plugins
               .shardOf(id)
               .thenCompose(shard -> shard.newest(id, 0))
               .thenApply(reply ->
                   new Guest(Results.newest(reply), guest.deletedTo(), guest.isFenced(), ended));
-    }
-    ByType byType = (ByType) taken;
-    if (byType.newest() == snapshotNr && byType.endedWrites() == ended) {
-      return CompletableFuture.completedStage(taken);
-    }
-    return plugins
-        .shardOf(id)
-        .thenCompose(shard -> types.newest(shard, id, byType.entity().term()))
-        .thenApply(reply -> new ByType(byType.entity(), Results.newest(reply), false, ended));
+      case ByType byType when byType.newest() == snapshotNr && byType.endedWrites() == ended ->
+          CompletableFuture.completedStage(taken);
+      case ByType byType ->
+          plugins
+              .shardOf(id)
+              .thenCompose(shard -> types.newest(shard, id, byType.entity().term()))
+              .thenApply(reply -> new ByType(byType.entity(), Results.newest(reply), false, ended));
+    };
   }
 
   /**

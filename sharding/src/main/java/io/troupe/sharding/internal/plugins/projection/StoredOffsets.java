@@ -33,20 +33,18 @@ public final class StoredOffsets {
    * @throws IllegalArgumentException if it cannot
    */
   public static void require(Object offset) {
-    if (offset instanceof String text && text.length() > MAX_TEXT_LENGTH) {
-      throw new IllegalArgumentException(
-          "an offset has %d characters: Troupe stores at most %d"
-              .formatted(text.length(), MAX_TEXT_LENGTH));
-    } else if (!(offset instanceof Sequence
-        || offset instanceof TimeBasedUUID
-        || offset instanceof String
-        || offset instanceof Long
-        || offset instanceof Integer
-        || Offset.noOffset().equals(offset))) {
-      throw new IllegalArgumentException(
-          ("Troupe cannot store an offset of %s: let the SourceProvider give a Sequence, a"
-                  + " TimeBasedUUID, a String, a Long or an Integer")
-              .formatted(offset.getClass()));
+    switch (offset) {
+      case String text when text.length() > MAX_TEXT_LENGTH ->
+          throw new IllegalArgumentException(
+              "an offset has %d characters: Troupe stores at most %d"
+                  .formatted(text.length(), MAX_TEXT_LENGTH));
+      case Sequence _, TimeBasedUUID _, String _, Long _, Integer _ -> {}
+      case Offset none when Offset.noOffset().equals(none) -> {}
+      default ->
+          throw new IllegalArgumentException(
+              ("Troupe cannot store an offset of %s: let the SourceProvider give a Sequence, a"
+                      + " TimeBasedUUID, a String, a Long or an Integer")
+                  .formatted(offset.getClass()));
     }
   }
 
@@ -54,18 +52,19 @@ public final class StoredOffsets {
   public static Position.Builder movedTo(Position position, Object offset) {
     require(offset);
     Position.Builder moved = position.toBuilder().clearOffset().clearFailure().setIsBegun(true);
-    if (offset instanceof Sequence sequence) {
-      List<Handled> ahead =
-          position.getAheadList().stream().filter(it -> it.getOffset() > sequence.value()).toList();
-      moved.setSequence(sequence.value()).clearAhead().addAllAhead(ahead);
-    } else if (offset instanceof TimeBasedUUID uuid) {
-      moved.setTimeBasedUuid(uuid.value().toString());
-    } else if (offset instanceof String text) {
-      moved.setText(text);
-    } else if (offset instanceof Long number) {
-      moved.setLongValue(number);
-    } else if (offset instanceof Integer number) {
-      moved.setIntValue(number);
+    switch (offset) {
+      case Sequence sequence -> {
+        List<Handled> ahead =
+            position.getAheadList().stream()
+                .filter(it -> it.getOffset() > sequence.value())
+                .toList();
+        moved.setSequence(sequence.value()).clearAhead().addAllAhead(ahead);
+      }
+      case TimeBasedUUID uuid -> moved.setTimeBasedUuid(uuid.value().toString());
+      case String text -> moved.setText(text);
+      case Long number -> moved.setLongValue(number);
+      case Integer number -> moved.setIntValue(number);
+      default -> {} // NoOffset
     }
     return moved;
   }

@@ -63,10 +63,10 @@ public final class CopiedOffsets {
   /** An offset of an unknown class becomes the beginning. */
   public static OtherOffset encode(Offset offset) {
     OtherOffset.Builder encoded = OtherOffset.newBuilder();
-    if (offset instanceof Sequence sequence) {
-      encoded.setSequence(sequence.value());
-    } else if (offset instanceof TimeBasedUUID uuid) {
-      encoded.setTimeBasedUuid(uuid.value().toString());
+    switch (offset) {
+      case Sequence sequence -> encoded.setSequence(sequence.value());
+      case TimeBasedUUID uuid -> encoded.setTimeBasedUuid(uuid.value().toString());
+      default -> {}
     }
     return encoded.build();
   }

@@ -79,21 +79,19 @@ final class Retries {
 
     @Override
     public final void accept(Outcome<Reply> outcome) {
-      if (outcome instanceof Outcome.Committed<Reply> committed) {
-        Reply reply = committed.reply();
-        if (reply.hasRefused() && reply.getRefused().getReason() == Refused.Reason.RESTORING) {
-          repeat(reply.getRefused().getMessage());
-        } else {
-          onReply(reply);
+      switch (outcome) {
+        case Outcome.Committed<Reply>(Reply reply, _) -> {
+          if (reply.hasRefused() && reply.getRefused().getReason() == Refused.Reason.RESTORING) {
+            repeat(reply.getRefused().getMessage());
+          } else {
+            onReply(reply);
+          }
         }
-      } else if (outcome instanceof Outcome.Unknown<Reply> unknown) {
-        repeat(unknown.message());
-      } else if (outcome instanceof Outcome.Rejected<Reply> rejected) {
-        if (rejected.reason() == Reason.TOO_LARGE || rejected.reason() == Reason.DESTROYED) {
-          fail("cannot answer this request: " + rejected.message());
-        } else {
-          repeat(rejected.message());
-        }
+        case Outcome.Unknown<Reply>(String message) -> repeat(message);
+        case Outcome.Rejected<Reply>(Reason reason, String message)
+            when reason == Reason.TOO_LARGE || reason == Reason.DESTROYED ->
+            fail("cannot answer this request: " + message);
+        case Outcome.Rejected<Reply>(_, String message) -> repeat(message);
       }
     }
 
