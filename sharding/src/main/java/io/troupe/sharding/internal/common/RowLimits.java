@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.common;
 
-import io.troupe.actors.spi.Feature;
 import java.time.Duration;
 
 /** The limits of keyed commands, sends and timers. With them, each row fits into a message. */
@@ -10,10 +9,6 @@ public final class RowLimits {
 
   /** The names of all classes in one digest. */
   public static final int MAX_CLASS_NAME_CHARS = 2_048;
-
-  /** The refusal of an operator who asks for sends or timers below their level. */
-  public static final String NO_DELIVERIES_BELOW_LEVEL =
-      Feature.ROWS.refusal("this store has no sends or timers, as they need");
 
   /** The longest key, name of a timer, or {@code TYPE|id}, in bytes of UTF-8. */
   public static final int MAX_NAME_BYTES = 1 << 10;

@@ -213,7 +213,8 @@ class OnceDataTest {
               .addSends(RowCommands.send("Vault|w", "third"))
               .addTimers(RowCommands.timer("far", FAR_AWAY))
               .addTimers(RowCommands.timer("further", FAR_AWAY + 1)));
-      assertThat(waiting(node, "Purse|anna")).allMatch(it -> it.getSeed().isEmpty());
+      ask(node, "open", Command.of("open"));
+      assertThat(waiting(node, "Purse|anna")).hasSize(5).allMatch(it -> it.getSeed().isEmpty());
       seeds = waiting(node, "Purse|anna").stream().map(Seeds::of).toList();
       done(ShardingAdmin.get(node).export(file, UNSEEN));
     }

@@ -14,9 +14,13 @@ import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -194,6 +198,7 @@ class StateQueriesTest extends OnJournal {
     String data = "troupe.data-dir = \"%s\"\n".formatted(elsewhere);
     restartWith(data);
     Shards shards = get(StoreNode.get(Adapter.toTyped(journal.system())).shards().open());
+    shards.all().forEach(shard -> get(shard.pass(1))); // so that each log has an entry
     StateRecord old =
         StateRecord.newBuilder()
             .setRevision(1)
@@ -206,12 +211,28 @@ class StateQueriesTest extends OnJournal {
     stop();
     try (StateDatabase database =
         StateDatabase.open(elsewhere.resolve("shards"), TestEngine.USUAL.options(1 << 20))) {
+      for (Shard shard : shards.all()) { // a state that has applied nothing is discarded
+        byte[] applied = new ShardKeys(shard.number()).applied();
+        if (database.get(applied).isEmpty()) {
+          stored.put(applied, ByteBuffer.allocate(Long.BYTES).putLong(1).array());
+        }
+      }
       database.write(stored);
+      long mark = database.mark();
+      Waiting.untilAsserted(() -> assertThat(isDurable(database, mark)).isTrue());
     }
 
     restartWith(data);
 
     assertThat(all(states().currentChanges(type(), START).map(it -> it.persistenceId())))
         .containsExactlyInAnyOrderElementsOf(ids);
+  }
+
+  private static boolean isDurable(StateDatabase database, long mark) {
+    try {
+      return database.isDurable(mark);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

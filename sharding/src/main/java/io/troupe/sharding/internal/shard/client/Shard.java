@@ -198,25 +198,6 @@ public final class Shard {
   }
 
   /**
-   * Completes when all nodes understand a feature, and fails as a request does if that takes too
-   * long.
-   *
-   * @param whatNeeds see {@link Feature#refusal}
-   */
-  public CompletionStage<?> await(Feature feature, String whatNeeds) {
-    return retries.untilAnswered(() ->
-        CompletableFuture.completedStage(
-            supports(feature)
-                ? new Outcome.Committed<>(Reply.getDefaultInstance(), 0)
-                : new Outcome.Unknown<>(feature.refusal(whatNeeds))));
-  }
-
-  /** Returns the compatibility level that all nodes understand. */
-  public int level() {
-    return shared.compatibility().level();
-  }
-
-  /**
    * Answers a query about rows, which reflects every write that was acknowledged before this call.
    */
   public CompletionStage<Reply> readRows(Query.Builder query) {
