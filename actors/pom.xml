@@ -15,7 +15,7 @@
   <description>One actor per role: thin shells around the protocols, the gateway, the wire format and the group API.</description>
 
   <properties>
-    <javadoc.internalSources>**/internal/**,**/spi/**,**/wire/**,**/LeaderConfirmation.java,**/LeaderUser.java</javadoc.internalSources>
+    <javadoc.internalSources>**/internal/**,**/spi/**,**/LeaderConfirmation.java,**/LeaderUser.java</javadoc.internalSources>
     <!-- Generated code passes -Xlint:all; only Error Prone has opinions on it. -->
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
   </properties>

@@ -15,7 +15,7 @@
   <description>Pekko's sharded entities and their events, replicated: shard groups, the ring coordinator, and plugins for Pekko Persistence.</description>
 
   <properties>
-    <javadoc.internalSources>**/internal/**,**/spi/**,**/sharding/store/**,**/sharding/entity/**,**/RingNode.java</javadoc.internalSources>
+    <javadoc.internalSources>**/internal/**,**/spi/**</javadoc.internalSources>
     <!-- Generated code passes -Xlint:all; only Error Prone has opinions on it. -->
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
     <fixtures.phase>package</fixtures.phase>

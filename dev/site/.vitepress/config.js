@@ -22,9 +22,6 @@ const sidebar = ['docs', 'docs/internals']
   .filter((group) => group.items.length > 0)
   .map((group, index) => ({ ...group, collapsed: index > 0 }))
 
-/** Pages beside the index only point to where a page has moved. */
-const hasMoved = (page) => path.dirname(page) === 'docs' && page !== 'docs/index.md'
-
 export default defineConfig({
   title: 'Troupe',
   description: 'Strongly consistent, replicated actors for Apache Pekko',
@@ -60,8 +57,7 @@ export default defineConfig({
         miniSearch: {
           // Most readers are users, so their pages come before the internals.
           searchOptions: { combineWith: 'AND', boostDocument: (id) => (id.includes('/internals/') ? 0.5 : 1) }
-        },
-        _render: (text, env, md) => (hasMoved(env.relativePath) ? '' : md.render(text, env))
+        }
       }
     }
   }

@@ -70,21 +70,26 @@ public final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Ev
       implements CborSerializable {
 
     State after(Event event) {
-      if (event instanceof PaidIn paid) {
-        return new State(balance + paid.cents(), transfers, offers);
-      } else if (event instanceof Withdrawn withdrawn) {
-        return new State(balance - withdrawn.cents(), transfers + 1, offers);
-      }
+      return switch (event) {
+        case PaidIn paid -> new State(balance + paid.cents(), transfers, offers);
+        case Withdrawn withdrawn -> new State(balance - withdrawn.cents(), transfers + 1, offers);
+        case Offered offered -> new State(balance, transfers, offersWith(offered));
+        case Expired expired -> new State(balance, transfers, offersWithout(expired.id()));
+        case Accepted accepted ->
+            new State(balance + accepted.cents(), transfers, offersWithout(accepted.id()));
+      };
+    }
+
+    private Map<String, Offered> offersWith(Offered offered) {
       Map<String, Offered> open = new HashMap<>(offers);
-      if (event instanceof Offered offered) {
-        open.put(offered.id(), offered);
-      } else if (event instanceof Expired expired) {
-        open.remove(expired.id());
-      } else if (event instanceof Accepted accepted) {
-        open.remove(accepted.id());
-        return new State(balance + accepted.cents(), transfers, open);
-      }
-      return new State(balance, transfers, open);
+      open.put(offered.id(), offered);
+      return open;
+    }
+
+    private Map<String, Offered> offersWithout(String id) {
+      Map<String, Offered> open = new HashMap<>(offers);
+      open.remove(id);
+      return open;
     }
   }
 

@@ -72,29 +72,33 @@ public record CartState(
   }
 
   CartState after(Cart.Event event) {
-    if (event instanceof Cart.Created e) {
-      return new CartState(id, e.customer(), e.at(), lines, 0, Progress.of(Status.OPEN, ""));
-    } else if (event instanceof Cart.LineSet e) {
-      Map<String, Line> changed = new TreeMap<>(lines);
-      changed.put(e.sku(), e.line());
-      changed.values().removeIf(line -> line.quantity() == 0);
-      return new CartState(id, customer, created, changed, checkouts, Progress.of(Status.OPEN, ""));
-    } else if (event instanceof Cart.CheckedOut e) {
-      Progress reserving = Progress.awaiting(new TreeSet<>(lines.keySet()), e.until());
-      return new CartState(id, customer, created, lines, checkouts + 1, reserving);
-    } else if (event instanceof Cart.LineReserved e) {
-      SortedSet<String> awaited = new TreeSet<>(progress.awaited());
-      awaited.remove(e.sku());
-      return with(Progress.awaiting(awaited, progress.until()));
-    } else if (event instanceof Cart.Reopened e) {
-      return with(Progress.of(Status.OPEN, e.why()));
-    } else if (event instanceof Cart.PaymentBegun) {
-      return with(Progress.of(Status.PAYING, ""));
-    } else if (event instanceof Cart.PaymentAbandoned) {
-      return with(
-          Progress.of(Status.OPEN, "The provider does not answer. Any charge will be refunded."));
-    }
-    return with(Progress.of(Status.ORDERED, ""));
+    return switch (event) {
+      case Cart.Created e ->
+          new CartState(id, e.customer(), e.at(), lines, 0, Progress.of(Status.OPEN, ""));
+      case Cart.LineSet e -> {
+        Map<String, Line> changed = new TreeMap<>(lines);
+        changed.put(e.sku(), e.line());
+        changed.values().removeIf(line -> line.quantity() == 0);
+        yield new CartState(
+            id, customer, created, changed, checkouts, Progress.of(Status.OPEN, ""));
+      }
+      case Cart.CheckedOut e -> {
+        Progress reserving = Progress.awaiting(new TreeSet<>(lines.keySet()), e.until());
+        yield new CartState(id, customer, created, lines, checkouts + 1, reserving);
+      }
+      case Cart.LineReserved e -> {
+        SortedSet<String> awaited = new TreeSet<>(progress.awaited());
+        awaited.remove(e.sku());
+        yield with(Progress.awaiting(awaited, progress.until()));
+      }
+      case Cart.Reopened e -> with(Progress.of(Status.OPEN, e.why()));
+      case Cart.PaymentBegun _ -> with(Progress.of(Status.PAYING, ""));
+      case Cart.PaymentAbandoned _ ->
+          with(
+              Progress.of(
+                  Status.OPEN, "The provider does not answer. Any charge will be refunded."));
+      case Cart.Ordered _ -> with(Progress.of(Status.ORDERED, ""));
+    };
   }
 
   private CartState with(Progress next) {

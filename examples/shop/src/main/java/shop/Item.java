@@ -75,14 +75,16 @@ public final class Item extends EventSourcedBehavior<Item.Command, Item.Event, I
 
     State after(Event event) {
       Map<String, Integer> open = new HashMap<>(reservations);
-      if (event instanceof Stocked e) {
-        return new State(stocked + e.quantity(), sold, open);
-      } else if (event instanceof Sold e) {
-        return new State(stocked, sold + open.remove(e.cart()), open);
-      } else if (event instanceof Reserved e) {
-        open.put(e.cart(), e.quantity());
-      } else if (event instanceof Released e) {
-        open.remove(e.cart());
+      switch (event) {
+        case Stocked(int quantity) -> {
+          return new State(stocked + quantity, sold, open);
+        }
+        case Sold(String cart) -> {
+          return new State(stocked, sold + open.remove(cart), open);
+        }
+        case Reserved e -> open.put(e.cart(), e.quantity());
+        case Released(String cart) -> open.remove(cart);
+        case Refused _ -> {}
       }
       return new State(stocked, sold, open);
     }

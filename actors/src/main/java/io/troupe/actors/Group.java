@@ -77,40 +77,10 @@ public interface Group<C, Q, R> {
   }
 
   /**
-   * Asks a quorum whether this node leads in {@code term}.
-   *
-   * @deprecated use {@link io.troupe.actors.spi.HostedGroup#confirmLeader(long)}
-   */
-  @Deprecated
-  default CompletionStage<LeaderConfirmation> confirmLeader(long term) {
-    return CompletableFuture.failedFuture(unsupported("confirmLeader"));
-  }
-
-  /**
-   * Lets {@code user} finish before this node hands leadership over.
-   *
-   * @deprecated use {@link io.troupe.actors.spi.HostedGroup#beforeHandOver}
-   */
-  @Deprecated
-  default void beforeHandOver(LeaderUser user) {
-    throw unsupported("beforeHandOver");
-  }
-
-  /**
    * Asks this node's replica, if it leads, to hand over to {@code target} or, if that is empty, to
    * the most up-to-date voter.
    */
   void transferLeadership(Optional<NodeId> target);
-
-  /**
-   * Hands leadership over to {@code target}, if that node answers and has the whole log.
-   *
-   * @deprecated use {@link io.troupe.actors.spi.HostedGroup#offerLeadership}
-   */
-  @Deprecated
-  default void offerLeadership(NodeId target) {
-    throw unsupported("offerLeadership");
-  }
 
   /**
    * Changes the voters of the group to {@code voters}. New ones get the state first, which may take
@@ -134,9 +104,6 @@ public interface Group<C, Q, R> {
    *
    * <p>If both lists are the same, nothing is changed: the result confirms that the leader has
    * them.
-   *
-   * <p>Below compatibility level 3 the leader is first asked for the members, and then to change
-   * them, so that a change by someone else in between is not noticed.
    *
    * @param from the {@link Members#next} of the status from which {@code to} was made, in any order
    */

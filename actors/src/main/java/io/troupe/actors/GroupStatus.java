@@ -31,56 +31,6 @@ public record GroupStatus(
     Members members,
     Map<NodeId, Integer> fed,
     boolean lacksState) {
-  /** Creates the status of a replica that has its state. */
-  public GroupStatus(
-      GroupId group,
-      NodeId node,
-      RoleKind role,
-      long term,
-      Optional<NodeId> leader,
-      long commitIndex,
-      long lastIndex,
-      long snapshotIndex,
-      Members members,
-      Map<NodeId, Integer> fed) {
-    this(
-        group,
-        node,
-        role,
-        term,
-        leader,
-        commitIndex,
-        lastIndex,
-        snapshotIndex,
-        members,
-        fed,
-        false);
-  }
-
-  /** Creates the status of a group whose members are not being changed. */
-  public GroupStatus(
-      GroupId group,
-      NodeId node,
-      RoleKind role,
-      long term,
-      Optional<NodeId> leader,
-      long commitIndex,
-      long lastIndex,
-      long snapshotIndex,
-      List<NodeId> voters) {
-    this(
-        group,
-        node,
-        role,
-        term,
-        leader,
-        commitIndex,
-        lastIndex,
-        snapshotIndex,
-        Members.of(voters),
-        Map.of());
-  }
-
   /** Returns the current voters. */
   public List<NodeId> voters() {
     return members.voters();

@@ -30,16 +30,6 @@ public record ReplicatedGroup<C, Q, R>(
     requireNonNull(replies, "replies");
   }
 
-  /** Describes a group whose state machine keeps its state in memory. */
-  public ReplicatedGroup(
-      GroupId id,
-      Supplier<? extends StateMachine<C, Q, R>> machine,
-      Codec<C> commands,
-      Codec<Q> queries,
-      Codec<R> replies) {
-    this(id, machine, false, commands, queries, replies);
-  }
-
   public static <C, Q, R> ReplicatedGroup<C, Q, R> of(
       String id,
       Supplier<? extends StateMachine<C, Q, R>> machine,

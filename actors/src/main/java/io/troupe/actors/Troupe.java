@@ -2,11 +2,8 @@ package io.troupe.actors;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.internal.node.Node;
-import io.troupe.actors.spi.ReplicaHost;
-import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -111,26 +108,6 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Starts Troupe in this ActorSystem, if its configuration has no {@code troupe.node-id}.
-   *
-   * @deprecated use {@link ReplicaHost#run}
-   */
-  @Deprecated
-  public void run(NodeId self, Path dataDir) {
-    node.run(self, dataDir);
-  }
-
-  /**
-   * Starts Troupe in this ActorSystem as a guest, which calls groups and stores nothing.
-   *
-   * @deprecated use {@link ReplicaHost#runAsGuest}
-   */
-  @Deprecated
-  public void runAsGuest(NodeId self, Path dataDir) {
-    node.runAsGuest(self, dataDir);
-  }
-
-  /**
    * Stops a group on this node, after handing leadership over and answering all pending requests.
    * What is on the disk stays, so the group can be started here again. Until then the others see an
    * unreachable member. To leave for good, change the members first.
@@ -140,36 +117,6 @@ public final class Troupe implements Extension {
    */
   public CompletionStage<Done> close(GroupId group) {
     return node.close(group);
-  }
-
-  /**
-   * Starts a replica of a group that this node has only called so far.
-   *
-   * @deprecated use {@link ReplicaHost#addReplica}
-   */
-  @Deprecated
-  public CompletionStage<Done> startReplica(GroupId group, Config settings) {
-    return node.addReplica(group, settings);
-  }
-
-  /**
-   * Returns whether this node has stored a replica of a group.
-   *
-   * @deprecated use {@link ReplicaHost#hasReplica}
-   */
-  @Deprecated
-  public boolean hasReplica(GroupId group) {
-    return node.hasReplica(group);
-  }
-
-  /**
-   * Deletes this node's replica of a group that it is no member of any more.
-   *
-   * @deprecated use {@link ReplicaHost#deleteReplica}
-   */
-  @Deprecated
-  public CompletionStage<Done> deleteReplica(GroupId group, Config settings) {
-    return node.deleteReplica(group, settings);
   }
 
   /**
@@ -185,41 +132,11 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Returns a path in this node's data directory.
-   *
-   * @deprecated use {@link ReplicaHost#directory}
-   */
-  @Deprecated
-  public Path directory(String name) {
-    return node.directory(name);
-  }
-
-  /**
-   * Opens this node's journal now.
-   *
-   * @deprecated use {@link ReplicaHost#openJournal}
-   */
-  @Deprecated
-  public void openJournal() {
-    node.openJournal();
-  }
-
-  /**
    * Returns the Pekko address at which a node was last seen; empty if it never was, or if it had no
    * replicas and is gone.
    */
   public Optional<String> addressOf(NodeId peer) {
     return node.addressOf(peer);
-  }
-
-  /**
-   * Returns this node's clock, randomness and links to others.
-   *
-   * @deprecated use {@link ReplicaHost#surroundings}
-   */
-  @Deprecated
-  public Surroundings surroundings() {
-    return node.surroundings();
   }
 
   /**

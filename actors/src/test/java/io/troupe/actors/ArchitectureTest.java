@@ -29,12 +29,7 @@ class ArchitectureTest {
           .withImportOption(new ImportOption.DoNotIncludeTests())
           // Generated code is half of all. Its interfaces show which messages use which.
           .withImportOption(file -> !file.contains("/proto/") || file.contains("OrBuilder"))
-          .importPackages("io.troupe.actors")
-          .that(
-              describe(
-                  "are no former names",
-                  it ->
-                      !it.getSourceCodeLocation().getSourceFileName().equals("FormerNames.java")));
+          .importPackages("io.troupe.actors");
 
   @Test
   void it_knows_the_protocols_and_the_files_of_persistence_and_nothing_else_of_troupe() {

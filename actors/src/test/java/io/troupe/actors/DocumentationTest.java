@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -98,19 +97,6 @@ class DocumentationTest {
     }
   }
 
-  /** Released messages, configuration files and manifests name these pages and sections. */
-  @ParameterizedTest
-  @CsvSource({
-    "docs/operations.md, A broken replica",
-    "docs/operate/operations.md, A broken replica",
-    "docs/operations.md, Nodes that come and leave",
-    "docs/management.md, Management",
-    "docs/kubernetes.md, Kubernetes"
-  })
-  void a_page_that_a_release_names_links_to_its_present_place(String page, String heading) {
-    assertThat(read(ROOT.resolve(page))).contains("[" + heading + "](");
-  }
-
   @Test
   void the_index_lists_every_page_in_the_folders_of_the_manual() throws IOException {
     Path docs = ROOT.resolve("docs");
@@ -124,7 +110,7 @@ class DocumentationTest {
             .toList();
 
     assertThat(pages())
-        .filteredOn(page -> page.startsWith(docs) && !docs.equals(page.getParent()))
+        .filteredOn(page -> page.startsWith(docs) && !page.equals(docs.resolve("README.md")))
         .isNotEmpty()
         .isSubsetOf(listed);
   }

@@ -55,19 +55,18 @@ public record AskFailure(Effect effect, Repeat repeat) {
    */
   public static AskFailure of(Throwable failure) {
     Throwable cause = Objects.requireNonNull(failure, "failure").getCause();
-    if (cause != null
-        && (failure instanceof CompletionException || failure instanceof ExecutionException)) {
-      return of(cause);
-    } else if (failure instanceof KeyReusedException
-        || failure instanceof StatusReply.ErrorMessage
-        || RepliedErrors.includes(failure)) {
-      return new AskFailure(Effect.UNKNOWN, Repeat.NEVER);
-    } else if (failure instanceof AskRefusedException
-        || (failure instanceof CommandFailedException failed && !failed.mayHaveReachedHandler())) {
-      return new AskFailure(Effect.NO, Repeat.SAFE);
-    } else if (failure instanceof AlreadyHandledException handled) {
-      return new AskFailure(handled.hasPersisted() ? Effect.YES : Effect.UNKNOWN, Repeat.NEVER);
-    }
-    return new AskFailure(Effect.UNKNOWN, Repeat.ONLY_WITH_SAME_KEY);
+    return switch (failure) {
+      case CompletionException _, ExecutionException _ when cause != null -> of(cause);
+      case KeyReusedException _, StatusReply.ErrorMessage _ ->
+          new AskFailure(Effect.UNKNOWN, Repeat.NEVER);
+      case Throwable _ when RepliedErrors.includes(failure) ->
+          new AskFailure(Effect.UNKNOWN, Repeat.NEVER);
+      case AskRefusedException _ -> new AskFailure(Effect.NO, Repeat.SAFE);
+      case CommandFailedException failed when !failed.mayHaveReachedHandler() ->
+          new AskFailure(Effect.NO, Repeat.SAFE);
+      case AlreadyHandledException handled ->
+          new AskFailure(handled.hasPersisted() ? Effect.YES : Effect.UNKNOWN, Repeat.NEVER);
+      default -> new AskFailure(Effect.UNKNOWN, Repeat.ONLY_WITH_SAME_KEY);
+    };
   }
 }

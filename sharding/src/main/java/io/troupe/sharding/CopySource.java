@@ -171,8 +171,7 @@ public final class CopySource {
   /**
    * Copies only these entity types, and neither compares nor changes the others, so their entities
    * may run meanwhile. The type of a persistence id is what stands before its first {@code |}; an
-   * id without that character has the empty type. Such a copy is refused below compatibility level
-   * 4.
+   * id without that character has the empty type.
    *
    * <p>A query by tag reads one store. So the copy is also refused if a chosen type has a tag in
    * common with another type, unless {@link #withSplitTags} names that tag.

@@ -56,15 +56,9 @@ public final class EventCopy {
       warnings = List.copyOf(warnings);
     }
 
-    /** Makes the result of a copy without sends, timers and keys. */
-    public Copied(
-        long ids, long events, long snapshots, long states, SortedMap<String, String> refused) {
-      this(ids, events, snapshots, states, refused, 0, 0, 0, List.of());
-    }
-
     /** Makes the result of a copy of events alone. */
     public Copied(long ids, long events, SortedMap<String, String> refused) {
-      this(ids, events, 0, 0, refused);
+      this(ids, events, 0, 0, refused, 0, 0, 0, List.of());
     }
   }
 
@@ -84,11 +78,12 @@ public final class EventCopy {
   }
 
   private static Copied valueOf(AdminResult<Copied> result) {
-    if (result instanceof AdminResult.Done<Copied> done) {
-      return done.value();
-    } else if (result instanceof AdminResult.Refused<Copied> refused) {
-      throw new IllegalStateException(refused.message());
-    }
-    throw new IllegalStateException(((AdminResult.Unknown<Copied>) result).message());
+    return switch (result) {
+      case AdminResult.Done<Copied> done -> done.value();
+      case AdminResult.Refused<Copied> refused ->
+          throw new IllegalStateException(refused.message());
+      case AdminResult.Unknown<Copied> unknown ->
+          throw new IllegalStateException(unknown.message());
+    };
   }
 }

@@ -177,18 +177,18 @@ public final class Mend {
    */
   public Mend withTakenBack(String events) {
     Optional<MendList> told = Optional.of(MendList.parse(events));
-    if (request instanceof MendRequest.ToEvent to) {
-      return new Mend(type, new MendRequest.ToEvent(to.sequenceNr(), told), isEvenIfWritten);
-    } else if (request instanceof MendRequest.FromBackup from) {
-      return new Mend(
-          type,
-          new MendRequest.FromBackup(
-              from.source(), from.choice(), from.which(), from.trustsClear(), told),
-          isEvenIfWritten);
-    }
-    throw new IllegalArgumentException(
-        "only a mend to an event or from a backup needs the events that were taken back: leave them"
-            + " out");
+    MendRequest informed =
+        switch (request) {
+          case MendRequest.ToEvent to -> new MendRequest.ToEvent(to.sequenceNr(), told);
+          case MendRequest.FromBackup from ->
+              new MendRequest.FromBackup(
+                  from.source(), from.choice(), from.which(), from.trustsClear(), told);
+          default ->
+              throw new IllegalArgumentException(
+                  "only a mend to an event or from a backup needs the events that were taken back:"
+                      + " leave them out");
+        };
+    return new Mend(type, informed, isEvenIfWritten);
   }
 
   /**

@@ -313,9 +313,8 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    * monotonic clocks keep going at about the same speed; events are as safe as ever. Messages keep
    * their order with those that the same sender sends through {@link #entityRefFor}.
    *
-   * <p>Messages wait for a quorum all the same if {@code troupe.sharding.raft.leases} is off, and
-   * until the cluster is at compatibility level 2. {@code troupe.sharding.entities.under-lease} has
-   * this effect for all messages to a type.
+   * <p>Messages wait for a quorum all the same if {@code troupe.sharding.raft.leases} is off.
+   * {@code troupe.sharding.entities.under-lease} has this effect for all messages to a type.
    *
    * @throws IllegalStateException if the type was not started on this node
    */

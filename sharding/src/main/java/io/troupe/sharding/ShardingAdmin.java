@@ -175,7 +175,7 @@ public final class ShardingAdmin implements Extension {
    * only if you mean to stop it; monitor with {@link #health}.
    *
    * @return completes within ten seconds, and never with an exception. It is a no whenever that is
-   *     not certain, as in a cluster that still has nodes of an older release
+   *     not certain
    */
   public CompletionStage<HealthAnswer> canStop(NodeId node) {
     return members.canStop(Objects.requireNonNull(node));
@@ -231,7 +231,7 @@ public final class ShardingAdmin implements Extension {
    *
    * <p>A rise is refused without as many running nodes, with room on their disks. A lowering is
    * refused while a node is away or has replicas that do not count, and pauses if that happens
-   * later. Both need compatibility level 4.
+   * later.
    *
    * <p>The shards go on moving if this node stops. The result is also unknown if the number is
    * changed again, or if no shard arrives for an hour, or for a minute in which a node is away.
@@ -515,7 +515,7 @@ public final class ShardingAdmin implements Extension {
    * entity has written here and the source has not got.
    *
    * <p>Afterwards, a query by tag goes on from an offset of the source's read journal with the
-   * events that entities write here. Refused below compatibility level 3.
+   * events that entities write here.
    */
   public CompletionStage<AdminResult<Copied>> copyFrom(
       CopySource source, Consumer<Progress> progress) {
@@ -639,7 +639,7 @@ public final class ShardingAdmin implements Extension {
   /**
    * Shows what a mend would do to up to 10,000 entities, with the states before and after it.
    * Changes nothing, and disturbs no entity. This node computes the states with its own release of
-   * the type. Refused below compatibility level 4, and while this node runs another plan or mend.
+   * the type. Refused while this node runs another plan or mend.
    */
   public CompletionStage<AdminResult<Mend.Plan>> planMend(
       Mend mend, Collection<String> entityIds, Consumer<Progress> progress) {
@@ -650,10 +650,10 @@ public final class ShardingAdmin implements Extension {
   /**
    * Carries out a {@linkplain #planMend plan}, while all other entities run. Each entity is mended
    * wholly or not at all, and its shard saves what is replaced for {@link Mend#undo}. Its actor is
-   * passivated, and its messages wait for up to ten seconds; below compatibility level 5 it stops
-   * at once. An entity that would lose a write since the plan is listed in {@link
-   * Mend.Result#refused}, but see {@link Mend#evenIfWritten}. A repeat, also on another node,
-   * leaves the entities alone whose last mend was this one, if they recover.
+   * passivated, and its messages wait for up to ten seconds. An entity that would lose a write
+   * since the plan is listed in {@link Mend.Result#refused}, but see {@link Mend#evenIfWritten}. A
+   * repeat, also on another node, leaves the entities alone whose last mend was this one, if they
+   * recover.
    *
    * @param versions all or some of {@link Mend.Plan#versions}
    */
@@ -688,8 +688,7 @@ public final class ShardingAdmin implements Extension {
    * Lets a view be read without an entity whose rows cannot be made. <b>Pages then lack that
    * entity's rows</b>, and only {@code troupe views} says so. The build tries the entity again each
    * minute, and gives it its rows when it can. Until then the entity stays left out, also after its
-   * writes and after a restore. Refused if the view does not wait for this entity, and below
-   * compatibility level 5.
+   * writes and after a restore. Refused if the view does not wait for this entity.
    *
    * @param view with {@code @} and the version, unless that is 1
    */
@@ -703,8 +702,7 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Deletes a send or a timer that waits, so that it is not tried again. The sends behind a dropped
-   * one go on. Refused if the entity has none with this number, as after an earlier drop, and below
-   * compatibility level 3.
+   * one go on. Refused if the entity has none with this number, as after an earlier drop.
    *
    * <p><b>A dropped send may still take effect</b>, once, if it is on its way or in the receiver's
    * stash; it may then come after later sends. It may also have taken effect just before. A dropped
@@ -742,8 +740,7 @@ public final class ShardingAdmin implements Extension {
    * <p>The time of {@link CallPolicy#giveUpAfter(java.time.Duration)} runs on, as the other system
    * forgets keys all the same. A call whose time is over is given up when its kind is resumed.
    *
-   * @param kind a {@link DurableCall#name}. Refused if no node serves it and no call of it waits,
-   *     and below compatibility level 5
+   * @param kind a {@link DurableCall#name}. Refused if no node serves it and no call of it waits
    */
   public CompletionStage<AdminResult<Done>> pauseCalls(String kind) {
     return data.pauseCalls(Optional.of(kind), /* resumes= */ false);
@@ -788,8 +785,7 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Makes up to {@link #MAX_DROPS} calls due now, whatever pause follows their last failure.
-   * Refused if none of them waits for an outcome in a kind that is not paused, and below
-   * compatibility level 5.
+   * Refused if none of them waits for an outcome in a kind that is not paused.
    *
    * @return those that are due now
    */
@@ -811,8 +807,7 @@ public final class ShardingAdmin implements Extension {
   /**
    * Gives up to {@link #MAX_DROPS} calls up, also while their kind is paused. Each entity gets its
    * one outcome: that of an attempt that is under way, or else a failure with the effect {@link
-   * AskFailure.Effect#UNKNOWN}. Refused if none of them waits for an outcome, and below
-   * compatibility level 5.
+   * AskFailure.Effect#UNKNOWN}. Refused if none of them waits for an outcome.
    *
    * @return those that this call has given up
    */

@@ -66,17 +66,16 @@ public record ViewKey(List<Object> parts) implements Comparable<ViewKey> {
   }
 
   private static Object check(@Nullable Object part) {
-    if (part instanceof String text) {
-      if (text.length() > ViewLimits.MAX_KEY_BYTES) {
-        throw tooLong();
-      }
-      return Names.require("part of a key", text);
-    } else if (part instanceof Long || part instanceof Instant) {
-      return part;
-    }
-    throw new IllegalArgumentException(
-        "a part of a view's key is %s: give a String, a whole number or an Instant, or an enum, a boolean, a UUID or a date. Scale a fraction to a whole number, such as cents"
-            .formatted(part == null ? "null" : "a " + part.getClass().getName()));
+    return switch (part) {
+      case String text when text.length() > ViewLimits.MAX_KEY_BYTES -> throw tooLong();
+      case String text -> Names.require("part of a key", text);
+      case Long number -> number;
+      case Instant time -> time;
+      case null, default ->
+          throw new IllegalArgumentException(
+              "a part of a view's key is %s: give a String, a whole number or an Instant, or an enum, a boolean, a UUID or a date. Scale a fraction to a whole number, such as cents"
+                  .formatted(part == null ? "null" : "a " + part.getClass().getName()));
+    };
   }
 
   private static IllegalArgumentException tooLong() {

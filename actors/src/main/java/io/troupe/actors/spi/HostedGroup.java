@@ -16,7 +16,6 @@ import java.util.function.Supplier;
  * A group of a {@link ReplicaHost}, with the calls for code that runs only where the leader is.
  * Implemented by Troupe only: later releases add methods. Thread-safe.
  */
-@SuppressWarnings("deprecation") // the methods are deprecated in Group because they belong here
 public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   /**
    * Writes as {@link #write(Object)} does, without a future.
@@ -37,7 +36,6 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
    * the time of this call. Code that relies on {@link LeaderConfirmation#aloneUntilNanos} must
    * register with {@link #beforeHandOver}.
    */
-  @Override
   CompletionStage<LeaderConfirmation> confirmLeader(long term);
 
   /**
@@ -65,7 +63,6 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
    * Lets {@code user} finish before this node hands leadership over. Afterwards watchers hear who
    * leads, which is still this node if the other one did not take over.
    */
-  @Override
   void beforeHandOver(LeaderUser user);
 
   /**
@@ -73,7 +70,6 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
    * that node answers and has the whole log, so call it repeatedly. An offer to this node itself
    * has it stand at once if the group is new, and changes nothing otherwise.
    */
-  @Override
   void offerLeadership(NodeId target);
 
   /**

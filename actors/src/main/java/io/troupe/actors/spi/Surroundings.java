@@ -81,22 +81,7 @@ public interface Surroundings {
    * @param uid what it named in its {@code Hello}
    * @throws IllegalArgumentException if this is no address
    */
-  default ActorRef<Object> gatewayAt(String address, int uid) {
-    return gatewayAt(address);
-  }
-
-  /**
-   * Returns the gateway at {@code address}, for surroundings that implement neither {@link
-   * #gatewayAt(String, int)} nor {@link #actorAt}.
-   *
-   * @deprecated Implement those two instead.
-   */
-  @Deprecated
-  default ActorRef<Object> gatewayAt(String address) {
-    throw new UnsupportedOperationException(
-        getClass().getName()
-            + " must implement gatewayAt(address, uid) and actorAt(address, path)");
-  }
+  ActorRef<Object> gatewayAt(String address, int uid);
 
   /**
    * Returns what sends messages to whatever actor has a path on another node. They are lost if
@@ -104,16 +89,8 @@ public interface Surroundings {
    *
    * @param address well-formed, as Pekko writes it
    * @param path e.g. {@code /system/troupe/gateway}
-   * @throws UnsupportedOperationException unless overridden, for any path but the gateway's.
-   *     Groups, synods and registers need no other; entities do.
    */
-  default Consumer<Object> actorAt(String address, String path) {
-    if (!path.equals("/system/troupe/gateway")) {
-      throw new UnsupportedOperationException(
-          getClass().getName() + " must implement actorAt(address, path) to reach " + path);
-    }
-    return gatewayAt(address)::tell;
-  }
+  Consumer<Object> actorAt(String address, String path);
 
   /**
    * Replaces the connections to a node, on which nothing has been answered for some seconds. The
@@ -150,15 +127,7 @@ public interface Surroundings {
 
   /** Opens a database for the states of groups, see {@link StateDatabase#open}. */
   default StateDatabase openStates(Path directory, StateOptions options) throws IOException {
-    return options.isLeveldb()
-        ? openStates(directory, options.useNative(), options.writeBufferBytes())
-        : StateDatabase.open(directory, options);
-  }
-
-  /** Opens the database if the engine is LevelDB. */
-  default StateDatabase openStates(Path directory, boolean useNative, int writeBufferBytes)
-      throws IOException {
-    return StateDatabase.open(directory, useNative, writeBufferBytes);
+    return StateDatabase.open(directory, options);
   }
 
   /** Reads one group's state from the database's files, see {@link StateDatabase#verify}. */
@@ -169,18 +138,8 @@ public interface Surroundings {
   /** Has the next {@link #openStates} find only some states, see {@link StateDatabase#rebuild}. */
   default void rebuildStates(
       Path directory, String name, List<byte[]> prefixes, StateOptions options) throws IOException {
-    if (options.isLeveldb()) {
-      rebuildStates(directory, name, prefixes, options.useNative(), options.writeBufferBytes());
-    } else {
-      StateDatabase.rebuild(directory, name, prefixes, options);
-    }
-  }
 
-  /** Rebuilds the database if the engine is LevelDB. */
-  default void rebuildStates(
-      Path directory, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
-      throws IOException {
-    StateDatabase.rebuild(directory, name, prefixes, useNative, writeBufferBytes);
+    StateDatabase.rebuild(directory, name, prefixes, options);
   }
 
   /** This node has found that a node, maybe itself, runs on an old copy of its data directory. */

@@ -6,6 +6,7 @@ import io.troupe.app.bank.AccountEvent.Delivered;
 import io.troupe.app.bank.AccountEvent.Deposited;
 import io.troupe.app.bank.AccountEvent.PaidIn;
 import io.troupe.app.bank.AccountEvent.PaidOut;
+import io.troupe.app.bank.AccountEvent.Released;
 import io.troupe.app.bank.AccountEvent.Withdrawn;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,21 +44,23 @@ final class Book implements CborSerializable {
   }
 
   Book with(AccountEvent event) {
-    if (event instanceof PaidIn paid) {
-      balance += paid.amount();
-    } else if (event instanceof Credited credited) {
-      balance += credited.amount();
-    } else if (event instanceof PaidOut paid) {
-      balance -= paid.amount();
-      underway.put(paid.id(), new Entry(paid.to(), paid.amount()));
-    } else if (event instanceof Delivered) {
-      underway.remove(event.id());
-    } else if (event instanceof Deposited old) {
-      oldEntries.put(old.id(), new Entry("", old.amount()));
-      return with(new PaidIn(old.id(), old.amount()));
-    } else if (event instanceof Withdrawn old) {
-      oldEntries.put(old.id(), new Entry(old.to(), old.amount()));
-      return with(new PaidOut(old.id(), old.to(), old.amount(), 0));
+    switch (event) {
+      case PaidIn paid -> balance += paid.amount();
+      case Credited credited -> balance += credited.amount();
+      case PaidOut paid -> {
+        balance -= paid.amount();
+        underway.put(paid.id(), new Entry(paid.to(), paid.amount()));
+      }
+      case Released _ -> {}
+      case Delivered(String id) -> underway.remove(id);
+      case Deposited(String id, long amount) -> {
+        oldEntries.put(id, new Entry("", amount));
+        return with(new PaidIn(id, amount));
+      }
+      case Withdrawn(String id, String to, long amount) -> {
+        oldEntries.put(id, new Entry(to, amount));
+        return with(new PaidOut(id, to, amount, 0));
+      }
     }
     return this;
   }

@@ -3,20 +3,16 @@ package io.troupe.app.cli;
 import io.troupe.app.journal.JournalCommand;
 import io.troupe.cli.OperatorCommand;
 import io.troupe.cli.client.Program;
-import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandLines;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.HelpSection;
-import io.troupe.cli.store.ShardsCommand;
 import io.troupe.cli.store.StatusCommand;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -34,7 +30,6 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       GetCommand.class,
       DeleteCommand.class,
       KvStatusCommand.class,
-      ShardsCommand.class,
       JournalCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -43,7 +38,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       "1:the answer is no: refused, no such key, condition failed, no agreement, data lost or"
           + " damaged",
       "2:the command line or a configuration file is wrong",
-      "3:no node could answer (5 for group and shards); nothing was done, try again",
+      "3:no node could answer (5 for group); nothing was done, try again",
       "4:a write or a change may have been carried out, or not: read, or look at the status",
       "5:a node or the demo stopped because of an error"
     },
@@ -61,22 +56,6 @@ import picocli.CommandLine.Model.UsageMessageSpec;
       "  ./troupe entity account anna        the events of an account"
     })
 public final class TroupeCommand implements Program {
-  /** The commands that ask the demo's own API, and end with 5 if no node answers. */
-  private static final Set<String> OF_DEMO_API = Set.of("group", "shards");
-
-  /** The commands that take ids of entities, which may begin with @. */
-  private static final Set<String> WITH_IDS =
-      Set.of(
-          "entity",
-          "calls",
-          "deliveries",
-          "drop-delivery",
-          "drop-stuck",
-          "erase",
-          "export",
-          "leave-out",
-          "mend");
-
   private final InputStream valuesIn;
   private final OutputStream valuesOut;
 
@@ -134,7 +113,8 @@ public final class TroupeCommand implements Program {
     sections.add(HelpSection.of("Work on files", JournalCommand.class));
     HelpSection.show(command, sections);
     usage.footer(examples.toArray(String[]::new));
-    return command;
+    // A key or an id may begin with @, and must not be taken for a file of arguments.
+    return command.setExpandAtFiles(false);
   }
 
   @Override
@@ -142,20 +122,9 @@ public final class TroupeCommand implements Program {
     return NodeUrl.DEFAULT;
   }
 
-  @Override
-  public Optional<Request> substitute(String command, Request request) {
-    return OF_DEMO_API.contains(command) ? DemoRoutes.of(request) : Optional.empty();
-  }
-
   int execute(PrintWriter out, PrintWriter err, String... arguments) {
-    String first = arguments.length == 0 ? "" : arguments[0];
-    boolean takesIds =
-        WITH_IDS.contains(first)
-            || (first.equals("views") && List.of(arguments).contains("leave-out"));
-    CommandLine command = commandLineFor(arguments).setExpandAtFiles(!takesIds);
-    int exitCode = CommandLines.run(command, out, err, arguments);
-    return exitCode == ExitCode.UNAVAILABLE && OF_DEMO_API.contains(first)
-        ? ExitCode.FAILED
-        : exitCode;
+    int exitCode = CommandLines.run(commandLineFor(arguments), out, err, arguments);
+    boolean isOfGroup = arguments.length > 0 && arguments[0].equals("group");
+    return exitCode == ExitCode.UNAVAILABLE && isOfGroup ? ExitCode.FAILED : exitCode;
   }
 }

@@ -21,12 +21,9 @@ final class ApiRoutes {
   private static final String ACCOUNT = "/accounts/{account?}";
 
   private final Router router = new Router();
-  private final ManagementPaths management;
 
   /** The resources say what is wrong with an empty name, so the patterns let it pass. */
-  ApiRoutes(
-      KeyResource keys, NodeResource node, AccountResource accounts, ManagementPaths management) {
-    this.management = management;
+  ApiRoutes(KeyResource keys, NodeResource node, AccountResource accounts) {
     get(KEY, call -> keys.get(key(call), preconditions(call), MaxAge.of(call.request())));
     router.put(KEY, call -> keys.put(key(call), preconditions(call), body(call)));
     router.delete(KEY, call -> keys.delete(key(call), preconditions(call)));
@@ -40,9 +37,6 @@ final class ApiRoutes {
         call -> accounts.transfer(account(call), call.segment("id"), query(call)));
     get("/status", call -> node.status());
     get("/digest", call -> node.digest());
-    get("/shards", call -> management.shards(call.request()));
-    router.put("/shards/drain/{node?}", call -> management.change(call.request()));
-    router.put("/shards/admit/{node?}", call -> management.change(call.request()));
   }
 
   /**
@@ -63,7 +57,7 @@ final class ApiRoutes {
     } else if (!request.method().name().equals("GET") && !request.method().name().equals("HEAD")) {
       return Access.CHANGE;
     }
-    return path.matches("/(status|digest|shards|groups(/[^/]+)?)") ? Access.OPEN : Access.DATA;
+    return path.matches("/(status|digest)") ? Access.OPEN : Access.DATA;
   }
 
   CompletionStage<HttpResponse> handle(HttpRequest request) {
@@ -79,9 +73,6 @@ final class ApiRoutes {
     request.getUri().pathSegments().forEach(path::add);
     if (request.getUri().asScala().path().endsWithSlash()) {
       path.add("");
-    }
-    if (!path.isEmpty() && path.get(0).equals("groups")) {
-      return management.groups(request);
     }
     return router
         .find(request.method().name(), path)
@@ -115,8 +106,7 @@ final class ApiRoutes {
             "No such path",
             request.getUri().path()
                 + " is not served here: try /accounts/{account}, /accounts/{account}/history,"
-                + " /kv/{key} (with / in a key as %2F), /groups, /groups/{name}, /status or"
-                + " /digest.")
+                + " /kv/{key} (with / in a key as %2F), /status, /digest or /troupe/status.")
         .toStage();
   }
 }

@@ -56,10 +56,7 @@ public final class ApiServer {
     ApplicationServer server = new ApplicationServer(system);
     ApiRoutes routes =
         new ApiRoutes(
-            new KeyResource(group),
-            new NodeResource(group, members),
-            new AccountResource(bank),
-            new ManagementPaths(server));
+            new KeyResource(group), new NodeResource(group, members), new AccountResource(bank));
     AtomicBoolean isStopping = new AtomicBoolean();
     CoordinatedShutdown.get(system)
         .addTask(

@@ -43,10 +43,10 @@ public final class KeyValueMachine implements StateMachine<KvCommand, KvQuery, K
     if (!command.condition().holdsFor(version)) {
       return new ConditionFailed(version);
     }
-    if (command instanceof Put put) {
-      return put(put, present, index);
-    }
-    return delete((Delete) command, present);
+    return switch (command) {
+      case Put put -> put(put, present, index);
+      case Delete delete -> delete(delete, present);
+    };
   }
 
   private KvReply put(Put put, @Nullable Entry replaced, long index) {
@@ -67,11 +67,13 @@ public final class KeyValueMachine implements StateMachine<KvCommand, KvQuery, K
 
   @Override
   public KvReply query(KvQuery query) {
-    if (query instanceof DigestOfAll) {
-      return digest();
-    }
-    @Nullable Entry entry = entries.get(((Get) query).key());
-    return entry == null ? new NotFound() : new Found(entry.value(), entry.version());
+    return switch (query) {
+      case DigestOfAll _ -> digest();
+      case Get(Key key) -> {
+        @Nullable Entry entry = entries.get(key);
+        yield entry == null ? new NotFound() : new Found(entry.value(), entry.version());
+      }
+    };
   }
 
   /** Copies the references to all entries; keys and values themselves never change. */

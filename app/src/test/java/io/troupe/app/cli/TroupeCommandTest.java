@@ -19,7 +19,7 @@ class TroupeCommandTest {
   private final StringWriter err = new StringWriter();
 
   @ParameterizedTest
-  @ValueSource(strings = {"node", "journal", "put", "get", "delete", "status", "group", "shards"})
+  @ValueSource(strings = {"node", "journal", "put", "get", "delete", "status", "group"})
   void every_command_explains_itself(String command) {
     assertThat(run(command, "--help")).isEqualTo(ExitCode.OK);
     assertThat(out.toString()).contains("Usage: troupe " + command);
@@ -38,15 +38,14 @@ class TroupeCommandTest {
   }
 
   @Test
-  void without_a_node_group_and_shards_end_with_5_and_others_with_3() throws IOException {
+  void without_a_node_group_ends_with_5_and_others_with_3() throws IOException {
     try (Socket notListening = new Socket()) {
       notListening.bind(new InetSocketAddress("127.0.0.1", 0));
       String nobody = "127.0.0.1:" + notListening.getLocalPort();
 
       assertThat(run("group", "--at", nobody, "status")).isEqualTo(ExitCode.FAILED);
-      assertThat(run("shards", "status", "--at", nobody)).isEqualTo(ExitCode.FAILED);
       assertThat(run("status", "--at", nobody)).isEqualTo(ExitCode.UNAVAILABLE);
-      assertThat(err.toString().lines()).hasSize(3).allMatch(line -> line.contains(nobody));
+      assertThat(err.toString().lines()).hasSize(2).allMatch(line -> line.contains(nobody));
     }
   }
 

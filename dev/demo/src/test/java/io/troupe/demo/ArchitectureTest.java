@@ -1,6 +1,5 @@
 package io.troupe.demo;
 
-import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,12 +32,7 @@ class ArchitectureTest {
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           // Generated code is half of all. Its interfaces show which messages use which.
           .withImportOption(file -> !file.contains("/proto/") || file.contains("OrBuilder"))
-          .importPackages("io.troupe")
-          .that(
-              describe(
-                  "are no former names",
-                  it ->
-                      !it.getSourceCodeLocation().getSourceFileName().equals("FormerNames.java")));
+          .importPackages("io.troupe");
 
   private static final Pattern PICTURE = Pattern.compile("(?s)```mermaid\ngraph RL\n(.*?)```");
   private static final Pattern ARROW = Pattern.compile("(\\w+) --> (\\w+)");

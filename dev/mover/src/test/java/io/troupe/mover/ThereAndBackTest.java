@@ -152,7 +152,8 @@ class ThereAndBackTest {
   }
 
   private static AdminResult<Copied> copied(long ids, long events, long snapshots, long states) {
-    return new AdminResult.Done<>(new Copied(ids, events, snapshots, states, new TreeMap<>()));
+    return new AdminResult.Done<>(
+        new Copied(ids, events, snapshots, states, new TreeMap<>(), 0, 0, 0, List.of()));
   }
 
   @Test

@@ -28,7 +28,6 @@ import io.troupe.cli.store.StatusCommand;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -91,11 +90,9 @@ public final class OperatorCommand implements Program {
               ImportCommand.class,
               EraseCommand.class));
 
-  /** All commands at the top level, in the order of the help, and then the unlisted ones. */
+  /** All commands at the top level, in the order of the help. */
   public static final List<Class<?>> COMMANDS =
-      Stream.concat(
-              SECTIONS.stream().flatMap(it -> it.commands().stream()), FormerSpellings.ALL.stream())
-          .toList();
+      SECTIONS.stream().flatMap(it -> it.commands().stream()).toList();
 
   private final Map<String, String> environment;
 

@@ -107,10 +107,6 @@ class RecommendedCommandsTest {
   private void parse(String command) {
     String[] words =
         command.strip().replaceFirst("^help\\b(.*)", "$1 --help").strip().split("\\s+");
-    CommandLine first = commandLine.getSubcommands().get(words[0]);
-    if (first != null && first.getCommandSpec().usageMessage().hidden()) {
-      throw new ParameterException(first, "a former spelling: put the verb under its noun");
-    }
     commandLine.parseArgs(words);
   }
 

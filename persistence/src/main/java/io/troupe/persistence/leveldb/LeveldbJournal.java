@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -134,20 +133,6 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     JournalSettings settings = settingsAt(config, path);
     return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync, wakes))
         ::release;
-  }
-
-  /**
-   * Opens the journal for the logs of a node. Both tasks that {@code wakes} gets wake the journal's
-   * thread.
-   *
-   * @deprecated use {@link #open(Config, String, LongConsumer, Executor)}
-   */
-  @Deprecated
-  @InternalApi
-  public static Opened openForNode(
-      Config config, String path, LongConsumer onSync, BiConsumer<Runnable, Runnable> wakes)
-      throws IOException {
-    return open(config, path, onSync, wake -> wakes.accept(wake, wake));
   }
 
   /**
@@ -327,16 +312,5 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     } catch (RuntimeException e) {
       return Futures.failed(e);
     }
-  }
-
-  /**
-   * Opens the journal and closes it again.
-   *
-   * @deprecated Use {@link #open}, which spares the first persistent actor a second opening.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Its annotation would be a dependency of users.
-  public static void requireUsable(Config config, String path) throws IOException {
-    open(config, path).close();
   }
 }

@@ -112,7 +112,7 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
    * other.
    */
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // Pekko's interface requires it
   public CompletionStage<Done> deleteObject(String persistenceId) {
     return done(persistenceId, () -> store().delete(persistenceId, System.currentTimeMillis()));
   }

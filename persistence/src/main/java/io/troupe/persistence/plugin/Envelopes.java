@@ -60,15 +60,14 @@ public final class Envelopes {
    * @throws IllegalArgumentException if it is neither that nor a {@code Sequence}
    */
   public static long number(Offset offset) {
-    if (offset instanceof Sequence sequence) {
-      return Math.max(0, sequence.value());
-    }
-    if (offset instanceof NoOffset$) {
-      return 0;
-    }
-    throw new IllegalArgumentException(
-        "offset "
-            + offset
-            + " belongs to another journal; use NoOffset or a Sequence from this one");
+    return switch (offset) {
+      case Sequence sequence -> Math.max(0, sequence.value());
+      case NoOffset$ _ -> 0;
+      case null, default ->
+          throw new IllegalArgumentException(
+              "offset "
+                  + offset
+                  + " belongs to another journal; use NoOffset or a Sequence from this one");
+    };
   }
 }

@@ -28,7 +28,7 @@ public class ScalaStateStore implements DurableStateUpdateStore<Object> {
   }
 
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // Pekko's interface requires it
   public Future<Done> deleteObject(String persistenceId) {
     return FutureConverters.asScala(store.deleteObject(persistenceId));
   }

@@ -34,8 +34,7 @@ import org.apache.pekko.stream.javadsl.Source;
  *
  * <p>Queries of changes give the last change of each state, deletions included, in the order of
  * their offsets. An offset is a {@code Sequence}; a query from it on, at any node, misses no later
- * change that is still the last of its state. Queries wait until all nodes are upgraded from
- * release 58752d80, and fail after {@code hold-timeout} if they are not.
+ * change that is still the last of its state.
  *
  * <p>Threads: any; nothing blocks the caller.
  */
@@ -85,7 +84,7 @@ public final class ReplicatedStateStore
    * other.
    */
   @Override
-  @Deprecated
+  @SuppressWarnings("deprecation") // Pekko's interface requires it
   public CompletionStage<Done> deleteObject(String persistenceId) {
     return plugins.forCaller(states.delete(persistenceId));
   }

@@ -2,8 +2,6 @@ package io.troupe.sharding.ring;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.PlacementReport;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.RackRisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -47,87 +45,8 @@ public record Health(
     findings = List.copyOf(findings);
   }
 
-  /** Creates a health whose findings all have the code {@code other}. */
-  public Health(
-      List<NodeId> away,
-      List<Integer> unavailable,
-      List<Integer> degraded,
-      boolean canMove,
-      PlacementReport report,
-      List<NodeId> refilled,
-      List<String> here,
-      List<String> ofNodes) {
-    this(
-        away,
-        unavailable,
-        degraded,
-        canMove,
-        report,
-        refilled,
-        here,
-        ofNodes,
-        withoutCodes(away, unavailable, degraded, canMove, report, refilled, here, ofNodes));
-  }
-
-  /** Creates the health of a store whose nodes report no problem. */
-  public Health(
-      List<NodeId> away,
-      List<Integer> unavailable,
-      List<Integer> degraded,
-      boolean canMove,
-      PlacementReport report,
-      List<NodeId> refilled,
-      List<String> here) {
-    this(away, unavailable, degraded, canMove, report, refilled, here, List.of());
-  }
-
-  /** Creates the health of a store whose disks are in order. */
-  public Health(
-      List<NodeId> away,
-      List<Integer> unavailable,
-      List<Integer> degraded,
-      boolean canMove,
-      PlacementReport report) {
-    this(away, unavailable, degraded, canMove, report, List.of(), List.of());
-  }
-
   /** Returns the {@linkplain Finding#line line} of each finding, or none if all is well. */
   public List<String> problems() {
     return findings.stream().map(Finding::line).collect(Collectors.toCollection(ArrayList::new));
-  }
-
-  private static List<Finding> withoutCodes(
-      List<NodeId> away,
-      List<Integer> unavailable,
-      List<Integer> degraded,
-      boolean canMove,
-      PlacementReport report,
-      List<NodeId> refilled,
-      List<String> here,
-      List<String> ofNodes) {
-    List<String> problems = new ArrayList<>(here);
-    if (!refilled.isEmpty()) {
-      problems.add(
-          "nodes whose state was damaged, and is not whole again yet: "
-              + refilled
-              + ". Stop no other node meanwhile");
-    }
-    if (!away.isEmpty()) {
-      problems.add("nodes that are away: " + away);
-    }
-    problems.addAll(ofNodes);
-    if (!unavailable.isEmpty()) {
-      problems.add("shards that have no majority and are not served: " + unavailable);
-    }
-    if (!degraded.isEmpty()) {
-      problems.add("number of shards that are served but lack a replica: " + degraded.size());
-    }
-    if (!canMove) {
-      problems.add("the group ring has no majority: no node can join, be drained or be replaced");
-    }
-    if (report != null) { // programs of earlier releases pass null in their tests
-      RackRisk.in(report).forEach(finding -> problems.add(finding.summary()));
-    }
-    return problems.stream().map(FindingCode::ofLine).toList();
   }
 }

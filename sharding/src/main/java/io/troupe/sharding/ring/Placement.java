@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes that hold each shard, as the ring group has decided. Shards are numbered from 0.
@@ -17,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param table the nodes that hold each shard now
  * @param moves the nodes that will hold a shard, for each shard that is moving
  * @param members the nodes among which the shards are spread
- * @param keepers the same as {@link #ringVoters}
+ * @param ringVoters the voters of the ring group, which stores this placement
  * @param drained the nodes that take no shards until they are admitted
  * @param moved the shards that have ever been on other nodes
  * @param isCurrent whether the ring group has answered this node since it started. If not, this
@@ -31,7 +29,7 @@ public record Placement(
     ShardTable table,
     Map<Integer, List<NodeId>> moves,
     List<RingMember> members,
-    List<NodeId> keepers,
+    List<NodeId> ringVoters,
     List<NodeId> drained,
     Set<Integer> moved,
     boolean isCurrent,
@@ -41,48 +39,9 @@ public record Placement(
     refilled = List.copyOf(refilled);
     moves = Map.copyOf(moves);
     members = List.copyOf(members);
-    keepers = List.copyOf(keepers);
+    ringVoters = List.copyOf(ringVoters);
     drained = List.copyOf(drained);
     moved = Set.copyOf(moved);
-  }
-
-  /** Creates a placement whose shards shall have as many replicas as the largest row has. */
-  public Placement(
-      ShardTable table,
-      Map<Integer, List<NodeId>> moves,
-      List<RingMember> members,
-      List<NodeId> keepers,
-      List<NodeId> drained,
-      Set<Integer> moved,
-      boolean isCurrent,
-      List<NodeId> refilled) {
-    this(
-        table,
-        moves,
-        members,
-        keepers,
-        drained,
-        moved,
-        isCurrent,
-        refilled,
-        mostReplicas(table, moves));
-  }
-
-  /** Creates a placement in which no node is being refilled. */
-  public Placement(
-      ShardTable table,
-      Map<Integer, List<NodeId>> moves,
-      List<RingMember> members,
-      List<NodeId> keepers,
-      List<NodeId> drained,
-      Set<Integer> moved,
-      boolean isCurrent) {
-    this(table, moves, members, keepers, drained, moved, isCurrent, List.of());
-  }
-
-  /** Returns the voters of the ring group, which stores this placement. */
-  public List<NodeId> ringVoters() {
-    return keepers;
   }
 
   /** Returns the nodes of a shard, the preferred leader first. */
@@ -112,14 +71,5 @@ public record Placement(
   /** Returns whether a node holds a shard, or the shard is moving to it. */
   public boolean needs(NodeId node, int shard) {
     return nodesOf(shard).contains(node) || moves.getOrDefault(shard, List.of()).contains(node);
-  }
-
-  /** Programs of earlier releases pass null for the table in their tests. */
-  private static int mostReplicas(@Nullable ShardTable table, Map<Integer, List<NodeId>> moves) {
-    return Stream.concat(
-            table == null ? Stream.empty() : table.replicas().stream(), moves.values().stream())
-        .mapToInt(List::size)
-        .max()
-        .orElse(0);
   }
 }

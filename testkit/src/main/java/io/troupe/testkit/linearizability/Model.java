@@ -38,18 +38,7 @@ public interface Model<S, I, O> {
    * is, in which it can have this outcome: a read, a compare-and-set that returned false. False is
    * always correct; true spares the checker most of its work.
    */
-  @SuppressWarnings("deprecation") // A model may override either of the two.
   default boolean isObserver(I input, OperationOutcome<O> outcome) {
-    return isObserver(input, Outcome.of(outcome));
-  }
-
-  /**
-   * Called if the other {@code isObserver} is not overridden.
-   *
-   * @deprecated Override {@link #isObserver(Object, OperationOutcome)}.
-   */
-  @Deprecated
-  default boolean isObserver(I input, Outcome<O> outcome) {
     return false;
   }
 

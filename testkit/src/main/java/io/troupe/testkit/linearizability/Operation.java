@@ -56,15 +56,4 @@ public record Operation<I, O>(
   public String toString() {
     return process + ": " + Vocabulary.show(input) + " -> " + outcome;
   }
-
-  /**
-   * Creates an operation from an {@link Outcome}.
-   *
-   * @deprecated Pass an {@link OperationOutcome}.
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // Its annotation would be a dependency of users.
-  public Operation(long process, I input, Outcome<O> outcome, long invoked, long returned) {
-    this(process, input, outcome.toOperationOutcome(), invoked, returned);
-  }
 }

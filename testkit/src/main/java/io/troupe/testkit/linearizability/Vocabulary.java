@@ -46,13 +46,10 @@ final class Vocabulary<T> {
   static List<String> words(Object thing) {
     List<String> words = new ArrayList<>(List.of(verb(thing.getClass())));
     for (RecordComponent component : thing.getClass().getRecordComponents()) {
-      Object value = get(component.getAccessor(), thing);
-      if (value instanceof Optional<?> optional) {
-        optional.ifPresent(present -> words.add(present.toString()));
-      } else if (value instanceof List<?> list) {
-        list.forEach(element -> words.add(element.toString()));
-      } else {
-        words.add(value.toString());
+      switch (get(component.getAccessor(), thing)) {
+        case Optional<?> optional -> optional.ifPresent(present -> words.add(present.toString()));
+        case List<?> list -> list.forEach(element -> words.add(element.toString()));
+        case Object value -> words.add(value.toString());
       }
     }
     return words;

@@ -38,17 +38,6 @@ public record JvmSpec(
     environment = Map.copyOf(environment);
   }
 
-  /** Describes a JVM with the environment of this one. */
-  public JvmSpec(
-      String name,
-      String mainClass,
-      List<String> arguments,
-      List<String> options,
-      String classPath,
-      Path log) {
-    this(name, mainClass, arguments, options, classPath, log, Map.of());
-  }
-
   /** Describes a JVM without arguments and options. */
   public static JvmSpec of(String name, Class<?> mainClass, Path log) {
     return new JvmSpec(
@@ -57,7 +46,8 @@ public record JvmSpec(
         List.of(),
         List.of(),
         System.getProperty("java.class.path"),
-        log);
+        log,
+        Map.of());
   }
 
   /** Returns the same JVM with other arguments. */

@@ -60,11 +60,6 @@ public final class ProxiedNetwork implements AutoCloseable {
       InetAddress clientAddress,
       int publishedDirectPort,
       int boundDirectPort) {
-    /** Creates the endpoint of a node whose second port is not behind a proxy. */
-    public Endpoint(String node, int publishedPort, int boundPort, InetAddress clientAddress) {
-      this(node, publishedPort, boundPort, clientAddress, 0, 0);
-    }
-
     /** Returns what the configuration of a node of Troupe must say, in HOCON. */
     public String config() {
       return """

@@ -385,11 +385,6 @@ public final class Node implements ReplicaHost, Extension {
     return node != null && groups.hasReplica(node, group);
   }
 
-  /** Starts a replica of a group that was only called so far. */
-  public CompletionStage<Done> addReplica(GroupId group, Config section) {
-    return groups.addReplica(host(), group, groupSettings.read(group, section));
-  }
-
   @Override
   public CompletionStage<Done> addReplica(
       GroupId group, GroupOptions options, List<NodeId> members) {
@@ -407,11 +402,6 @@ public final class Node implements ReplicaHost, Extension {
   public CompletionStage<Done> stopReplica(
       GroupId group, GroupOptions options, List<NodeId> members) {
     return groups.stopReplica(running(), group, groupSettings.of(options, members));
-  }
-
-  /** Calls a group from now on, and deletes what its replica has stored here. */
-  public CompletionStage<Done> deleteReplica(GroupId group, Config section) {
-    return groups.deleteReplica(running(), group, groupSettings.read(group, section));
   }
 
   @Override

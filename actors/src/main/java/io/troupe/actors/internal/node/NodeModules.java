@@ -3,7 +3,6 @@ package io.troupe.actors.internal.node;
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.NodeModule;
-import java.lang.reflect.Constructor;
 import java.util.List;
 
 /** Loads the classes that {@code troupe.modules} names. */
@@ -22,10 +21,7 @@ final class NodeModules {
   private static NodeModule load(Config system, String key, ClassLoader loader) {
     String name = system.getString(key);
     try {
-      Constructor<? extends NodeModule> constructor =
-          classOf(name, loader).asSubclass(NodeModule.class).getDeclaredConstructor();
-      constructor.trySetAccessible(); // a module under its former name is not public
-      return constructor.newInstance();
+      return classOf(name, loader).asSubclass(NodeModule.class).getConstructor().newInstance();
     } catch (ReflectiveOperationException | ClassCastException wrong) {
       throw new TroupeConfigurationException(
           "%s = %s cannot be loaded. Leave that key at its default, and use one version of all of Troupe's jars"

@@ -1,7 +1,7 @@
 package io.troupe.actors.internal.wire;
 
 /** One thing in an {@link Envelope}. */
-public sealed interface Item extends io.troupe.actors.wire.Item
+public sealed interface Item
     permits RaftItem, ClientRequest, ClientReply, PaxosItem, RegisterItem, ActorMessage {
   /** Bytes that an item takes beyond its payload, ballots and texts, at most. */
   int OVERHEAD_BYTES = 320;

@@ -75,8 +75,7 @@ abstract class EventRecorder implements Audience {
   }
 
   @Override
-  public final void sent(long message, NodeId from, NodeId to, io.troupe.actors.wire.Item sent) {
-    Item item = (Item) sent;
+  public final void sent(long message, NodeId from, NodeId to, Item item) {
     numbers.put(message, ++lastMessage);
     MessageText text = text(from, to, item);
     events.add(

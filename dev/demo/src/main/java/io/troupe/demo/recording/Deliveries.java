@@ -13,10 +13,10 @@ final class Deliveries {
 
   Deliveries(Recording recording) {
     for (RecordedEvent event : recording.events()) {
-      if (event instanceof Delivered arrival) {
-        delivered.put(arrival.message(), arrival);
-      } else if (event instanceof Lost loss) {
-        lost.put(loss.message(), loss);
+      switch (event) {
+        case Delivered arrival -> delivered.put(arrival.message(), arrival);
+        case Lost loss -> lost.put(loss.message(), loss);
+        default -> {}
       }
     }
   }

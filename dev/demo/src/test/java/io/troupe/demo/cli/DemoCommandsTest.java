@@ -35,10 +35,11 @@ class DemoCommandsTest {
     new TroupeCommand()
         .commandLine()
         .getSubcommands()
-        .forEach((name, command) ->
+        .keySet()
+        .forEach(name ->
             assertThat(console.out().lines().filter(line -> line.startsWith("  " + name + " ")))
                 .as(name)
-                .hasSize(command.getCommandSpec().usageMessage().hidden() ? 0 : 1));
+                .hasSize(1));
   }
 
   @Test

@@ -54,10 +54,7 @@ final class CommandList {
   }
 
   private static Stream<CommandSpec> below(CommandSpec command) {
-    return command.subcommands().values().stream()
-        .distinct()
-        .map(CommandLine::getCommandSpec)
-        .filter(it -> !it.usageMessage().hidden());
+    return command.subcommands().values().stream().distinct().map(CommandLine::getCommandSpec);
   }
 
   private static Stream<CommandSpec> withAllBelow(CommandSpec command) {

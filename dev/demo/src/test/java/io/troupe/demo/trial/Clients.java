@@ -122,13 +122,13 @@ final class Clients implements AutoCloseable {
             : 0;
     long id = recorder.invoke(process, request);
     Answer answer = store.ask(node, request, version);
-    if (answer instanceof Answered answered) {
-      recorder.returned(id, answered.reply());
-      note(request, answered);
-    } else if (answer instanceof Unknown) {
-      recorder.unknown(id);
-    } else {
-      recorder.failed(id);
+    switch (answer) {
+      case Answered answered -> {
+        recorder.returned(id, answered.reply());
+        note(request, answered);
+      }
+      case Unknown _ -> recorder.unknown(id);
+      case Answer.WithoutEffect _ -> recorder.failed(id);
     }
     tally.answer(request, answer);
     return answer;

@@ -49,16 +49,18 @@ final class StoreClient {
 
   private static HttpRequest.Builder build(
       HttpRequest.Builder builder, Request request, long version) {
-    if (request instanceof Put put) {
-      return builder.PUT(BodyPublishers.ofString(put.value()));
-    } else if (request instanceof CompareAndSet compare) {
-      HttpRequest.Builder conditional =
-          compare.expected().isEmpty()
-              ? builder.header("If-None-Match", "*")
-              : builder.header("If-Match", "\"" + version + "\"");
-      return conditional.PUT(BodyPublishers.ofString(compare.value()));
-    }
-    return request instanceof Delete ? builder.DELETE() : builder.GET();
+    return switch (request) {
+      case Get _ -> builder.GET();
+      case Delete _ -> builder.DELETE();
+      case Put put -> builder.PUT(BodyPublishers.ofString(put.value()));
+      case CompareAndSet compare -> {
+        HttpRequest.Builder conditional =
+            compare.expected().isEmpty()
+                ? builder.header("If-None-Match", "*")
+                : builder.header("If-Match", "\"" + version + "\"");
+        yield conditional.PUT(BodyPublishers.ofString(compare.value()));
+      }
+    };
   }
 
   private static Answer answer(Request request, HttpResponse<byte[]> response) {
@@ -79,24 +81,16 @@ final class StoreClient {
 
   private static Optional<Reply> reply(Request request, HttpResponse<byte[]> response) {
     int status = response.statusCode();
-    if (request instanceof Get) {
-      return switch (status) {
-        case 200 ->
-            Optional.of(
-                new Found(Optional.of(new String(response.body(), StandardCharsets.UTF_8))));
-        case 404 -> Optional.of(new Found(Optional.empty()));
-        default -> Optional.empty();
-      };
-    } else if (request instanceof Delete) {
-      return status == 204 || status == 404
-          ? Optional.of(new Deleted(status == 204))
-          : Optional.empty();
-    }
     boolean stored = status == 201 || status == 204;
-    if (request instanceof CompareAndSet) {
-      return stored || status == 412 ? Optional.of(new Compared(stored)) : Optional.empty();
-    }
-    return stored ? Optional.of(new Stored(status == 201)) : Optional.empty();
+    return switch (request) {
+      case Get _ when status == 200 ->
+          Optional.of(new Found(Optional.of(new String(response.body(), StandardCharsets.UTF_8))));
+      case Get _ when status == 404 -> Optional.of(new Found(Optional.empty()));
+      case Delete _ when status == 204 || status == 404 -> Optional.of(new Deleted(status == 204));
+      case CompareAndSet _ when stored || status == 412 -> Optional.of(new Compared(stored));
+      case Put _ when stored -> Optional.of(new Stored(status == 201));
+      default -> Optional.empty();
+    };
   }
 
   private static boolean isLast(HttpResponse<byte[]> response) {

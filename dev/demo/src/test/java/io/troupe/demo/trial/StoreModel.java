@@ -21,15 +21,15 @@ final class StoreModel implements Model<Optional<String>, Request, Reply> {
 
   @Override
   public Step<Optional<String>, Reply> apply(Optional<String> value, Request request) {
-    if (request instanceof Get) {
-      return new Step<>(value, new Found(value));
-    } else if (request instanceof Put put) {
-      return new Step<>(Optional.of(put.value()), new Stored(value.isEmpty()));
-    } else if (request instanceof CompareAndSet compare) {
-      boolean equal = value.equals(compare.expected());
-      return new Step<>(equal ? Optional.of(compare.value()) : value, new Compared(equal));
-    }
-    return new Step<>(Optional.empty(), new Deleted(value.isPresent()));
+    return switch (request) {
+      case Get _ -> new Step<>(value, new Found(value));
+      case Put put -> new Step<>(Optional.of(put.value()), new Stored(value.isEmpty()));
+      case CompareAndSet compare -> {
+        boolean equal = value.equals(compare.expected());
+        yield new Step<>(equal ? Optional.of(compare.value()) : value, new Compared(equal));
+      }
+      case Request.Delete _ -> new Step<>(Optional.empty(), new Deleted(value.isPresent()));
+    };
   }
 
   @Override

@@ -41,17 +41,17 @@ final class Tally {
   }
 
   synchronized void answer(Request request, Answer answer) {
-    if (answer instanceof Answered) {
-      answered++;
-      if (!(request instanceof Get)) {
-        writes++;
-        noteOutage();
-        lastWriteNanos = System.nanoTime();
+    switch (answer) {
+      case Answered _ -> {
+        answered++;
+        if (!(request instanceof Get)) {
+          writes++;
+          noteOutage();
+          lastWriteNanos = System.nanoTime();
+        }
       }
-    } else if (answer instanceof Unknown) {
-      unknown++;
-    } else {
-      withoutEffect++;
+      case Unknown _ -> unknown++;
+      case Answer.WithoutEffect _ -> withoutEffect++;
     }
   }
 

@@ -1,6 +1,6 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.actors.wire.Item;
+import io.troupe.actors.internal.wire.Item;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.paxos.PaxosInput;
 import io.troupe.protocols.paxos.PaxosOutput;

@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Output;
@@ -127,8 +128,7 @@ final class Links implements Surroundings {
   }
 
   @Override
-  public StateDatabase openStates(Path directory, boolean useNative, int writeBufferBytes)
-      throws IOException {
+  public StateDatabase openStates(Path directory, StateOptions options) throws IOException {
     return disk.openStates();
   }
 
@@ -140,8 +140,7 @@ final class Links implements Surroundings {
 
   @Override
   public void rebuildStates(
-      Path directory, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
-      throws IOException {
+      Path directory, String name, List<byte[]> prefixes, StateOptions options) throws IOException {
     disk.rebuildStates(prefixes, directory.resolve(name));
   }
 

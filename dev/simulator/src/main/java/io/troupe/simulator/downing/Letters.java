@@ -7,6 +7,7 @@ import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Nodes that are called by one letter, so that a string is a list of nodes. */
 final class Letters {
@@ -20,6 +21,12 @@ final class Letters {
   static Placement placement(String voters, List<String> shards, Map<Integer, List<NodeId>> moves) {
     ShardTable table =
         new ShardTable(1, KeySpace.of(shards.size()), shards.stream().map(Letters::nodes).toList());
-    return new Placement(table, moves, List.of(), nodes(voters), List.of(), Set.of(), true);
+    int replicas =
+        Stream.concat(table.replicas().stream(), moves.values().stream())
+            .mapToInt(List::size)
+            .max()
+            .orElseThrow();
+    return new Placement(
+        table, moves, List.of(), nodes(voters), List.of(), Set.of(), true, List.of(), replicas);
   }
 }

@@ -9,6 +9,7 @@ import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -100,8 +101,9 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
     test.run();
   }
 
-  Group<String, String, String> groupAt(int node) {
-    return Objects.requireNonNull(all().get(node).life()).part();
+  HostedGroup<String, String, String> groupAt(int node) {
+    return (HostedGroup<String, String, String>)
+        Objects.requireNonNull(all().get(node).life()).part();
   }
 
   ActorRef<ReplicaCommand> replicaAt(int node) {
@@ -113,8 +115,8 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
     return node(new NodeId(name));
   }
 
-  Group<String, String, String> group(String node) {
-    return Objects.requireNonNull(node(node).life()).part();
+  HostedGroup<String, String, String> group(String node) {
+    return (HostedGroup<String, String, String>) Objects.requireNonNull(node(node).life()).part();
   }
 
   ActorSystem<?> system(String node) {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Leadership goes round among the nodes while clients at all of them write and read. */
-@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 @Tag("ci")
 class HandOverTest extends GroupSteps {
   private static final long MILLI = Duration.ofMillis(1).toNanos();

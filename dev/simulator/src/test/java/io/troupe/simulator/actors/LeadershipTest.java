@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who leads a group, and who is told so. */
-@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 class LeadershipTest extends GroupSteps {
 
   @Test

@@ -5,14 +5,14 @@ import static io.troupe.simulator.actors.GroupWorld.voterBut;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Group;
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Outcome.Rejected;
 import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.GroupOptions;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
@@ -24,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups live longer than their nodes. */
-@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 class MembersTest extends GroupSteps {
   private static final List<String> VOTERS = List.of("n1", "n2", "n3");
 
@@ -135,14 +134,15 @@ class MembersTest extends GroupSteps {
     assertThat(world.count("n2")).isEqualTo(3);
   }
 
-  private void awaitDeletion(String node, Config others) {
-    Troupe troupe = Troupe.get(world.system(node));
+  private void awaitDeletion(String node, List<NodeId> others) {
+    ReplicaHost host = ReplicaHost.get(world.system(node));
     GroupId group = world.group(node).id();
     world.until(
         "the deletion of the replica",
         () ->
             world.get(
-                troupe.deleteReplica(group, others).handle((done, refusal) -> refusal == null)));
+                host.deleteReplica(group, GroupOptions.DEFAULT, others)
+                    .handle((done, refusal) -> refusal == null)));
   }
 
   @Test
@@ -154,13 +154,13 @@ class MembersTest extends GroupSteps {
         () -> {
           world.write("n1");
           GroupId group = world.group("n4").id();
-          Troupe troupe = Troupe.get(world.system("n4"));
-          Config others = ConfigFactory.parseString("voters = [n1, n2, n3]");
-          Config begun = others.withFallback(ConfigFactory.parseString("raft.begin-groups = off"));
+          ReplicaHost host = ReplicaHost.get(world.system("n4"));
+          List<NodeId> others = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
 
-          world.get(troupe.startReplica(group, begun));
+          world.get(host.addReplica(group, GroupOptions.DEFAULT, others));
           change("n4", "n2", "n3", "n4");
-          assertThatThrownBy(() -> world.get(troupe.deleteReplica(group, others)))
+          assertThatThrownBy(
+                  () -> world.get(host.deleteReplica(group, GroupOptions.DEFAULT, others)))
               .hasRootCauseInstanceOf(MembersChangeException.class);
           change("n4", "n1", "n2", "n3");
           awaitDeletion("n4", others);
@@ -179,15 +179,16 @@ class MembersTest extends GroupSteps {
         "",
         () -> {
           world.write("n1");
-          Config others =
-              ConfigFactory.parseString("voters = [n1, n2, n3], raft.begin-groups = off");
+          List<NodeId> others = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
           for (int hours : List.of(0, 6, 0, -6, -12)) {
             world.setClockError(Duration.ofHours(hours));
             if (restarts && hours < 0) {
               lose("n4");
               world.restart("n4");
             }
-            world.get(Troupe.get(world.system("n4")).startReplica(world.group("n4").id(), others));
+            world.get(
+                ReplicaHost.get(world.system("n4"))
+                    .addReplica(world.group("n4").id(), GroupOptions.DEFAULT, others));
             change("n1", "n1", "n2", "n3", "n4");
             change("n1", "n1", "n2", "n3");
             awaitDeletion("n4", others);
@@ -207,11 +208,11 @@ class MembersTest extends GroupSteps {
 
     world.write("n1");
     assertThat(world.count("n5")).isEqualTo(2);
-    Troupe troupe = Troupe.get(world.system("n1"));
+    ReplicaHost host = ReplicaHost.get(world.system("n1"));
     GroupId group = world.group("n1").id();
-    assertThat(troupe.hasReplica(group)).isTrue();
-    awaitDeletion("n1", ConfigFactory.parseString("voters = [n4, n5, n6]"));
-    assertThat(troupe.hasReplica(group)).isFalse();
+    assertThat(host.hasReplica(group)).isTrue();
+    awaitDeletion("n1", List.of(new NodeId("n4"), new NodeId("n5"), new NodeId("n6")));
+    assertThat(host.hasReplica(group)).isFalse();
   }
 
   @Test

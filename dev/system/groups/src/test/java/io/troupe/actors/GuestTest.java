@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.troupe.actors.Outcome.Committed;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Outcome.Rejected;
+import io.troupe.actors.spi.HostedGroup;
 import io.troupe.protocols.NodeId;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * A node without a replica calls a group on three others. Each test has a guest with a name of its
  * own. The test in which a voter dies has a cluster of its own, too.
  */
-@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 @Tag("ci")
 class GuestTest {
   /** Longer than the tests have patience: nothing may wait for it. */
@@ -110,7 +110,7 @@ class GuestTest {
         .isEqualTo(new Rejected<>(Reason.STOPPED, "node web has no replica of group ledger"));
     assertThatThrownBy(() -> get(guest.status()))
         .hasStackTraceContaining("node web has no replica of group ledger");
-    assertThat(get(guest.confirmLeader(0)).leads()).isFalse();
+    assertThat(get(((HostedGroup<?, ?, ?>) guest).confirmLeader(0)).leads()).isFalse();
   }
 
   @Test

@@ -5,10 +5,10 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Outcome.Rejected;
+import io.troupe.actors.spi.GroupOptions;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
  * real disks.
  */
 @Tag("ci")
-@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 class MembersOnDiskTest {
   @TempDir Path directory;
 
@@ -124,10 +123,13 @@ class MembersOnDiskTest {
     }
   }
 
-  private static void awaitDeletion(Troupe troupe, GroupId group, Config others) {
+  private static void awaitDeletion(ReplicaHost host, GroupId group, List<NodeId> others) {
     until(
         "the replica is deleted",
-        () -> get(troupe.deleteReplica(group, others).handle((done, refusal) -> refusal == null)));
+        () ->
+            get(
+                host.deleteReplica(group, GroupOptions.DEFAULT, others)
+                    .handle((done, refusal) -> refusal == null)));
   }
 
   @Test
@@ -135,18 +137,18 @@ class MembersOnDiskTest {
     try (LedgerCluster cluster = LedgerCluster.start(directory, 3, "")) {
       cluster.writeUntilCommitted("node-1", "+a");
       Group<String, String, String> called = cluster.call("node-4", "");
-      Troupe troupe = Troupe.get(cluster.system("node-4"));
-      Config others = ConfigFactory.parseString("voters = [node-1, node-2, node-3]");
-      Config begun = others.withFallback(ConfigFactory.parseString("raft.begin-groups = off"));
+      ReplicaHost host = ReplicaHost.get(cluster.system("node-4"));
+      List<NodeId> others =
+          List.of(new NodeId("node-1"), new NodeId("node-2"), new NodeId("node-3"));
 
-      get(troupe.startReplica(called.id(), begun));
+      get(host.addReplica(called.id(), GroupOptions.DEFAULT, others));
       change(called, "node-2", "node-3", "node-4");
       awaitMembers(cluster, "node-4", "node-2", "node-3", "node-4");
-      assertThatThrownBy(() -> get(troupe.deleteReplica(called.id(), others)))
+      assertThatThrownBy(() -> get(host.deleteReplica(called.id(), GroupOptions.DEFAULT, others)))
           .hasRootCauseInstanceOf(MembersChangeException.class);
       change(called, "node-1", "node-2", "node-3");
       awaitMembers(cluster, "node-2", "node-1", "node-2", "node-3");
-      awaitDeletion(troupe, called.id(), others);
+      awaitDeletion(host, called.id(), others);
 
       LedgerCluster.awaitReply("commit through the handle", () -> called.write("+b"));
       assertThat(cluster.readWithoutRepeats("node-1")).isEqualTo("+a,+b");
@@ -166,11 +168,12 @@ class MembersOnDiskTest {
 
       cluster.writeUntilCommitted("node-1", "+b");
       assertThat(cluster.read("node-5", "all")).endsWith("+b");
-      Troupe troupe = Troupe.get(cluster.system("node-1"));
+      ReplicaHost host = ReplicaHost.get(cluster.system("node-1"));
       GroupId group = cluster.group("node-1").id();
-      assertThat(troupe.hasReplica(group)).isTrue();
-      awaitDeletion(troupe, group, ConfigFactory.parseString("voters = [node-4, node-5, node-6]"));
-      assertThat(troupe.hasReplica(group)).isFalse();
+      assertThat(host.hasReplica(group)).isTrue();
+      awaitDeletion(
+          host, group, List.of(new NodeId("node-4"), new NodeId("node-5"), new NodeId("node-6")));
+      assertThat(host.hasReplica(group)).isFalse();
     }
   }
 

@@ -4,6 +4,9 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.GroupOptions;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The application's persistent actors may hold all of Pekko's recovery permits, for any time. */
-@SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
 @Tag("ci")
 class RecoveryPermitsTest {
   private static final String CONFIG =
@@ -67,7 +69,9 @@ class RecoveryPermitsTest {
     for (Group<String, String, String> group : groups) {
       assertThat(get(group.write("+a"))).isInstanceOf(Outcome.Committed.class);
     }
-    get(troupe.deleteReplica(elsewhere.id(), ConfigFactory.parseString("voters = [node-2]")));
+    get(
+        ReplicaHost.get(kit.system())
+            .deleteReplica(elsewhere.id(), GroupOptions.DEFAULT, List.of(new NodeId("node-2"))));
   }
 
   @Test

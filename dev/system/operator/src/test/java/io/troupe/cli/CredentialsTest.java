@@ -76,7 +76,7 @@ class CredentialsTest {
       node.on("/status", 200, "{'shards':7}");
       String at = node.address();
 
-      assertThat(Ran.at("https://" + at, "drain", "n3").failed(3)).contains("--ca");
+      assertThat(Ran.at("https://" + at, "nodes", "drain", "n3").failed(3)).contains("--ca");
       Ran.at(at, "status", "--ca", cert).failed(3);
       assertThat(Ran.at(at, "status", "--ca", cert, "--cert", cert).failed(2)).contains("--key");
       assertThat(node.requests()).isEmpty();

@@ -51,7 +51,7 @@ class EncryptedBackupTest {
     assertThat(jar.run("backup", "verify", target, "--key-file", keys).done()).contains("intact");
     try (NotesApplication next =
         NotesApplication.awaitingRestore(directory.resolve("next"), files, settings)) {
-      next.run("restore", target).done();
+      next.run("backup", "restore", target).done();
       assertThat(next.run("entity", "Notes", "anna").done())
           .contains("before the rotation", "after the rotation");
     }
@@ -89,7 +89,7 @@ class EncryptedBackupTest {
     Files.write(target.resolve(chain + "/000000001-0123456789abcdef-0.piece"), new byte[1]);
     try (NotesApplication next =
         NotesApplication.awaitingRestore(directory.resolve("next"), files, settings)) {
-      assertThat(next.run("restore", target.toString()).done())
+      assertThat(next.run("backup", "restore", target.toString()).done())
           .contains("backup " + chain + ".1 has pieces but no manifest", "id " + chain + ".0");
     }
   }

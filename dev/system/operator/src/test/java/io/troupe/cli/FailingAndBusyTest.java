@@ -87,7 +87,7 @@ class FailingAndBusyTest {
               .doesNotContain("bad"));
       untilAsserted(() ->
           assertThat(Ran.at(at, "status").done()).contains("of type Cart").doesNotContain("bad 1"));
-      untilAsserted(() -> Ran.at(at, "can-stop", "node-2").done());
+      untilAsserted(() -> Ran.at(at, "nodes", "can-stop", "node-2").done());
       cluster.kill("node-2");
       awaitListed(at, directory, bad);
       untilAsserted(() ->

@@ -80,15 +80,6 @@ class GroupCommandTest {
   }
 
   @Test
-  void a_follower_of_an_older_release_cannot_ask_its_leader_and_the_command_says_so() {
-    a.on("/groups/kv", 200, view("a", "c", 4, "'a','b','c'"))
-        .on("/groups/kv/members", 400, "{'detail':'Give exactly one of'}");
-
-    assertThat(Ran.at(a.address(), "group add kv --node b".split(" ")).done())
-        .contains("as far as a knows");
-  }
-
-  @Test
   void nothing_is_changed_or_called_done_if_no_named_node_knows_the_members() {
     a.on("/groups/kv", 200, EMPTY);
 

@@ -20,12 +20,13 @@ class LeaveOutTest {
       Waiting.until(
           "it is named", () -> node.run("views"), it -> it.toString().contains("Notes|sso|7"));
 
-      assertThat(node.run("leave-out", "notes", "Notes", "sso|7").failed(2)).contains("--yes");
-      assertThat(node.run("leave-out", "other", "Notes", "sso|7", "--yes").failed(1))
+      assertThat(node.run("views", "leave-out", "notes", "Notes", "sso|7").failed(2))
+          .contains("--yes");
+      assertThat(node.run("views", "leave-out", "other", "Notes", "sso|7", "--yes").failed(1))
           .contains("no view");
-      assertThat(node.run("leave-out", "notes", "Notes", "anna", "--yes").failed(1))
+      assertThat(node.run("views", "leave-out", "notes", "Notes", "anna", "--yes").failed(1))
           .contains("does not wait");
-      assertThat(node.run("leave-out", "notes", "Notes", "sso|7", "--yes").done())
+      assertThat(node.run("views", "leave-out", "notes", "Notes", "sso|7", "--yes").done())
           .contains("left Notes");
 
       assertThat(node.run("views", "notes").done()).contains("Notes|anna").doesNotContain("sso");
@@ -44,7 +45,7 @@ class LeaveOutTest {
       node.storeUnreadableEvent("Notes|ben");
       Waiting.until(
           "it is named", () -> node.run("views"), it -> it.toString().contains("Notes|ben"));
-      node.run("leave-out", "notes", "Notes", "ben", "--yes").done();
+      node.run("views", "leave-out", "notes", "Notes", "ben", "--yes").done();
 
       Ran all = node.run("export", directory.resolve("all").toString());
       Ran anna =

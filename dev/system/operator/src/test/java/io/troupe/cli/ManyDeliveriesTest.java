@@ -66,12 +66,14 @@ class ManyDeliveriesTest {
     assertThat(run("deliveries --type Gone --after " + place).done()).contains("10 shown\n");
     assertThat(run("deliveries --after yesterday").failed(1)).contains("an earlier page");
 
-    assertThat(run("drop-stuck --yes").failed(2)).contains("say which");
-    assertThat(run("drop-stuck --type Gone --cause= --yes").failed(2)).contains("is empty");
-    assertThat(run("drop-stuck --type Gone").failed(2))
+    assertThat(run("deliveries drop-stuck --yes").failed(2)).contains("say which");
+    assertThat(run("deliveries drop-stuck --type Gone --cause= --yes").failed(2))
+        .contains("is empty");
+    assertThat(run("deliveries drop-stuck --type Gone").failed(2))
         .contains("sends from Relay to Gone (30)", "--yes");
-    assertThat(run("drop-stuck --type Gone --yes").done()).contains("dropped 30 ");
-    assertThat(run("drop-stuck --type Gone --yes").failed(1)).contains("nothing is changed");
+    assertThat(run("deliveries drop-stuck --type Gone --yes").done()).contains("dropped 30 ");
+    assertThat(run("deliveries drop-stuck --type Gone --yes").failed(1))
+        .contains("nothing is changed");
 
     List<DeliveryName> left = namesOf(list(DeliveryFilter.ALL, 99));
     assertThat(left)
@@ -88,16 +90,14 @@ class ManyDeliveriesTest {
   }
 
   @Test
-  void nothing_is_dropped_from_a_list_that_is_unfiltered_or_incomplete() {
+  void nothing_is_dropped_from_a_list_that_is_incomplete() {
     String one = "'deliveries':[{'persistenceId':'A|a','number':'7','timer':'x'}]";
-    for (String page : List.of("{%s}", "{%s,'next':null,'silentShards':[4]}")) {
-      try (ScriptedServer server = new ScriptedServer()) {
-        server.on("/deliveries", 200, page.formatted(one));
+    try (ScriptedServer server = new ScriptedServer()) {
+      server.on("/deliveries", 200, "{%s,'next':null,'silentShards':[4]}".formatted(one));
 
-        Ran.at(server.address(), "drop-stuck", "--type", "A", "--yes").failed(1);
+      Ran.at(server.address(), "deliveries", "drop-stuck", "--type", "A", "--yes").failed(1);
 
-        assertThat(server.requests()).hasSize(1);
-      }
+      assertThat(server.requests()).hasSize(1);
     }
   }
 
@@ -110,7 +110,7 @@ class ManyDeliveriesTest {
           .on("/deliveries/drop-many", 200, "{'dropped':[{},{}]}")
           .on("/deliveries/drop-many", 504, "{'detail':'no quorum'}");
 
-      Ran ran = Ran.at(server.address(), "drop-stuck", "--type", "A", "--yes");
+      Ran ran = Ran.at(server.address(), "deliveries", "drop-stuck", "--type", "A", "--yes");
 
       assertThat(ran.failed(4)).contains("2 of 260 are dropped", "the 10 between: no quorum");
       assertThat(ran.out()).isEmpty();

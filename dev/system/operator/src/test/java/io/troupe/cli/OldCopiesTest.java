@@ -66,8 +66,9 @@ class OldCopiesTest {
 
     awaitProblem(
         A, "node node-3 was started on an old copy of its disk", "troupe nodes replace node-3");
-    assertThat(troupe(A, "admit", C, "--old-copy", "--yes").failed(1)).contains("no old copy");
-    troupe(A, "replace", C).done();
+    assertThat(troupe(A, "nodes", "admit", C, "--old-copy", "--yes").failed(1))
+        .contains("no old copy");
+    troupe(A, "nodes", "replace", C).done();
     awaitNoProblems();
     cluster.kill(B);
     assertThat(Accounts.deposit(cluster.system(C), "anna", 1)).isEqualTo(106);
@@ -76,13 +77,14 @@ class OldCopiesTest {
   @Test
   @Tag("soak")
   void a_rejected_copy_lets_the_store_go_on_from_its_witness() throws IOException {
-    assertThat(troupe(A, "reject-copy", "--yes").failed(1)).contains("has set no replicas aside");
+    assertThat(troupe(A, "nodes", "reject-copy", "--yes").failed(1))
+        .contains("has set no replicas aside");
     letCopyVoteBeforeWitnessReturns();
-    assertThat(troupe(A, "reject-copy", "--yes").failed(1)).contains("stop them first");
+    assertThat(troupe(A, "nodes", "reject-copy", "--yes").failed(1)).contains("stop them first");
     cluster.kill(B);
     cluster.kill(C);
 
-    untilAsserted(() -> troupe(A, "reject-copy", "--yes").done());
+    untilAsserted(() -> troupe(A, "nodes", "reject-copy", "--yes").done());
     cluster.kill(A);
     Files.move(cluster.directory(C), directory.resolve("rejected"));
     Files.move(directory.resolve("newest-of-" + C), cluster.directory(C));
@@ -127,19 +129,20 @@ class OldCopiesTest {
   @Test
   void a_witness_that_returns_late_keeps_its_events_aside() throws IOException {
     letCopyVoteBeforeWitnessReturns();
-    assertThat(troupe(B, "admit", C, "--old-copy").failed(2)).contains("without the acknowledged");
-    troupe(B, "admit", C, "--old-copy", "--yes").done();
+    assertThat(troupe(B, "nodes", "admit", C, "--old-copy").failed(2))
+        .contains("without the acknowledged");
+    troupe(B, "nodes", "admit", C, "--old-copy", "--yes").done();
     until(
         "the copy is admitted", () -> troupe(A, "status").out(), it -> !it.contains("may be lost"));
     cluster.kill(A);
     cluster.startUnready(A);
     awaitProblem(A, "node-1 has set 3 replicas");
-    assertThat(troupe(A, "reject-copy", "--yes").failed(1)).contains("was admitted");
+    assertThat(troupe(A, "nodes", "reject-copy", "--yes").failed(1)).contains("was admitted");
     cluster.kill(A);
     Path aside = Files.move(cluster.directory(A), directory.resolve("aside"));
     cluster.startUnready(A, "troupe.raft.begin-groups = off");
     awaitProblem(B, "troupe nodes replace node-1");
-    troupe(B, "replace", A).done();
+    troupe(B, "nodes", "replace", A).done();
     awaitNoProblems();
     assertThat(Accounts.balance(cluster.system(A), "anna")).isEqualTo(1_100);
 

@@ -46,7 +46,7 @@ class OutcomesTest {
   void a_change_that_is_not_done(int status, String body, int exitCode, String words) {
     node.on("/nodes/n3/drain", status, body);
 
-    assertThat(run("drain n3").failed(exitCode)).contains(words);
+    assertThat(run("nodes drain n3").failed(exitCode)).contains(words);
     assertThat(node.requests()).hasSize(1);
   }
 
@@ -57,14 +57,18 @@ class OutcomesTest {
       notListening.bind(new InetSocketAddress("127.0.0.1", 0));
       String nobody = "127.0.0.1:" + notListening.getLocalPort();
 
-      assertThat(Ran.at(nobody, "drain", "n3").failed(3)).contains("no node answers at");
+      assertThat(Ran.at(nobody, "nodes", "drain", "n3").failed(3)).contains("no node answers at");
       assertThat(Ran.at(nobody + "," + node.address(), "status").done()).contains("7 shards");
     }
   }
 
   @Test
   void a_status_with_a_problem_ends_with_1_only_if_it_is_checked() {
-    node.on("/status", 200, "{'shards':7,'problems':['shards are not served']}");
+    node.on(
+        "/status",
+        200,
+        "{'shards':7,'problems':['shards are not served'],'findings':[{'summary':'shards are not"
+            + " served'}]}");
 
     assertThat(run("status").exitCode()).isZero();
     for (Ran checked : List.of(run("status --check"), run("status --check --json"))) {
@@ -102,15 +106,6 @@ class OutcomesTest {
 
     assertThat(ran.failed(1)).contains("does not answer");
     assertThat(ran.out()).contains("A|a: shard 4 on n1; no known node leads");
-  }
-
-  @Test
-  void an_entity_is_shown_by_a_node_that_knows_no_sends_or_timers() {
-    node.on("/entity", 200, "{'persistenceId':'A|a','shard':4,'lastSequenceNr':1}")
-        .on("/entity/events", 200, "{'events':[{'sequenceNr':1,'payload':{'text':'one'}}]}")
-        .on("/entity/snapshots", 200, "{'snapshots':[]}");
-
-    assertThat(run("entity A a").done()).contains("one").doesNotContain("timers");
   }
 
   @Test
@@ -161,7 +156,7 @@ class OutcomesTest {
         .on("/status", 200, status.formatted("'n1'", 0, true))
         .on("/groups", 200, "[{'group':'kv','voters':['n3']}]");
 
-    assertThat(run("drain n3").done())
+    assertThat(run("nodes drain n3").done())
         .contains("done: n3 holds no shards", "troupe group remove kv --node n3");
     assertThat(node.requests()).filteredOn(it -> it.contains("/status")).hasSize(5);
   }
@@ -173,7 +168,7 @@ class OutcomesTest {
         .on("/status", 200, status.formatted(true))
         .on("/status", 200, status.formatted(false));
 
-    assertThat(run("drain n3").failed(1)).contains("admitted again");
+    assertThat(run("nodes drain n3").failed(1)).contains("admitted again");
   }
 
   @Test
@@ -185,7 +180,7 @@ class OutcomesTest {
         .on("/status", 200, status.formatted(true, 0))
         .on("/groups", 200, "[]");
 
-    assertThat(run("replace n3").done()).contains("done: n3 counts again in its 2 groups");
+    assertThat(run("nodes replace n3").done()).contains("done: n3 counts again in its 2 groups");
     assertThat(node.requests()).filteredOn(it -> it.contains("/status")).hasSize(3);
   }
 
@@ -237,16 +232,16 @@ class OutcomesTest {
         .on("/nodes/n2/can-stop", 503, no)
         .on("/nodes/n2/can-stop", 200, "{'yes':true}");
 
-    assertThat(run("can-stop n2").failed(1)).contains("n3 is behind");
-    assertThat(run("can-stop n2 --wait --timeout 0").failed(1)).contains("n3 is behind");
-    assertThat(run("can-stop n2 --wait").done()).contains("n2 can be stopped");
+    assertThat(run("nodes can-stop n2").failed(1)).contains("n3 is behind");
+    assertThat(run("nodes can-stop n2 --wait --timeout 0").failed(1)).contains("n3 is behind");
+    assertThat(run("nodes can-stop n2 --wait").done()).contains("n2 can be stopped");
   }
 
   @Test
   void a_server_that_says_ok_to_everything_does_not_allow_a_stop() {
     node.on("/nodes/n2/can-stop", 200, "OK");
 
-    run("can-stop n2").failed(3);
+    run("nodes can-stop n2").failed(3);
   }
 
   @Test
@@ -272,13 +267,13 @@ class OutcomesTest {
         "erase Account j\uFFFDrg --yes        | LC_ALL",
         "export all.jsonl                     | absolute path",
         "export /all.jsonl --entity anna      | add --type",
-        "restore /b --before yesterday        | no time with a zone",
-        "restore /b --before x --backup y     | not both",
+        "backup restore /b --before yesterday | no time with a zone",
+        "backup restore /b --before x --backup y     | not both",
         "backup create s3://a^b               | no URI",
         "copy                                 | name a plugin",
         "entity Account                       | give TYPE and ID",
         "entity Account anna --limit 0        | --limit",
-        "drain                                | NODE",
+        "nodes drain                          | NODE",
         "drian n3                             | Did you mean troupe nodes drain?",
         "status --token-file /no/such/file    | --token-file cannot be read",
         "status --key pom.xml                 | add --cert",
@@ -298,7 +293,8 @@ class OutcomesTest {
         .on("/jobs", 200, "[{'subject':'%s'}]".formatted(bad))
         .on("/nodes/n3/drain", 409, "{'detail':'%s'}".formatted(bad));
 
-    for (String command : List.of("status", "status --json", "group status", "jobs", "drain n3")) {
+    for (String command :
+        List.of("status", "status --json", "group status", "jobs", "nodes drain n3")) {
       Ran ran = run(command);
       assertThat((ran.out() + ran.err()).toLowerCase(Locale.ROOT))
           .contains("a\\u001b[2j\\u009b")

@@ -87,9 +87,9 @@ class RealNodeTest {
 
   @Test
   void what_cannot_be_done_is_refused_with_the_reason() {
-    assertThat(node.run("drain", "node-1").failed(1)).contains("cannot be drained");
-    assertThat(node.run("replace", "node-9").failed(1)).contains("no node node-9");
-    assertThat(node.run("can-stop", "node-1").failed(1)).contains("must not be stopped");
+    assertThat(node.run("nodes", "drain", "node-1").failed(1)).contains("cannot be drained");
+    assertThat(node.run("nodes", "replace", "node-9").failed(1)).contains("no node node-9");
+    assertThat(node.run("nodes", "can-stop", "node-1").failed(1)).contains("must not be stopped");
     assertThat(node.run("export", directory + "/elsewhere").failed(1)).contains("locations");
     assertThat(Ran.at(node.address(), "entity", "Notes", "anna").failed(1))
         .contains("--token-file");
@@ -197,12 +197,14 @@ class RealNodeTest {
     assertThat(entity).contains("wait: 2 shown\n", numbers.get(1) + ": send to Mail|");
     assertThat(stuck + entity).matches("[ -~\n]*");
     assertThat(node.run("entity", "Notes", id, "--limit", "1").done()).contains("higher --limit");
-    assertThat(node.run("drop-delivery", "Notes", id, numbers.get(0)).failed(2)).contains("--yes");
-    assertThat(node.run("drop-delivery", "Notes", id, "one", "--yes").failed(2)).contains("NUMBER");
-    assertThat(node.run("drop-delivery", "Notes", id, "1", "--yes").failed(1))
+    assertThat(node.run("deliveries", "drop", "Notes", id, numbers.get(0)).failed(2))
+        .contains("--yes");
+    assertThat(node.run("deliveries", "drop", "Notes", id, "one", "--yes").failed(2))
+        .contains("NUMBER");
+    assertThat(node.run("deliveries", "drop", "Notes", id, "1", "--yes").failed(1))
         .contains("no send or timer with the number 1");
     for (String number : numbers) {
-      assertThat(node.run("drop-delivery", "Notes", id, number, "--yes").done())
+      assertThat(node.run("deliveries", "drop", "Notes", id, number, "--yes").done())
           .contains("dropped", "may still take effect");
     }
     assertThat(node.run("deliveries").done()).contains("no send or timer");
@@ -284,8 +286,8 @@ class RealNodeTest {
     assertThat(jar.run("backup", "verify", target).done()).contains("intact", "1-1.0 has pieces");
     try (NotesApplication next =
         NotesApplication.awaitingRestore(directory.resolve("next"), files, "")) {
-      next.run("restore", target, "--before", "2001-01-01 10:00+01:00").failed(1);
-      next.run("restore", target).done();
+      next.run("backup", "restore", target, "--before", "2001-01-01 10:00+01:00").failed(1);
+      next.run("backup", "restore", target).done();
       assertThat(next.run("entity", "Notes", "anna").done())
           .contains("one", "three", "newest snapshot");
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Verbs stand under their nouns, and scripts with the former spellings keep working. */
+/** Verbs stand under their nouns. */
 @Tag("ci")
 class SpellingsTest {
   private final ScriptedServer node = new ScriptedServer();
@@ -22,27 +22,26 @@ class SpellingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "can-stop, nodes can-stop, n3, /nodes/n3/can-stop",
-    "drain, nodes drain, n3, /nodes/n3/drain",
-    "admit, nodes admit, n3, /nodes/n3/admit",
-    "replace, nodes replace, n3, /nodes/n3/replace",
-    "reject-copy, nodes reject-copy, --yes, /reject-copy",
-    "restore, backup restore, /backups --backup 7 --pause-calls, /restore",
-    "drop-delivery, deliveries drop, Cart drop 7 --yes, /deliveries/drop",
-    "drop-stuck, deliveries drop-stuck, --type Cart --cause drop --yes, /deliveries",
-    "leave-out, views leave-out, carts Cart @anna --yes, /views/leave-out"
+    "nodes can-stop, n3, /nodes/n3/can-stop",
+    "nodes drain, n3, /nodes/n3/drain",
+    "nodes admit, n3, /nodes/n3/admit",
+    "nodes replace, n3, /nodes/n3/replace",
+    "nodes reject-copy, --yes, /reject-copy",
+    "backup restore, /backups --backup 7 --pause-calls, /restore",
+    "deliveries drop, Cart drop 7 --yes, /deliveries/drop",
+    "deliveries drop-stuck, --type Cart --cause drop --yes, /deliveries",
+    "views leave-out, carts Cart @anna --yes, /views/leave-out"
   })
-  void a_former_spelling_is_unlisted_and_does_the_same(
-      String former, String present, String arguments, String route) {
+  void a_verb_works_only_under_its_noun(String command, String arguments, String route) {
     node.on(route, 409, "{'detail':'not now'}");
-    Ran expected = run(present + " " + arguments);
-    List<String> requests = List.copyOf(node.requests());
-    node.requests().clear();
+    String verb = command.substring(command.indexOf(' ') + 1);
 
-    assertThat(run(former + " " + arguments)).isEqualTo(expected);
-    assertThat(node.requests()).isEqualTo(requests).anyMatch(it -> it.contains(route));
-    assertThat(help("")).doesNotContain("\n  " + former + " ");
-    assertThat(help(present)).startsWith("Usage: troupe " + present);
+    assertThat(run(verb + " " + arguments).failed(2)).contains("troupe " + command);
+    assertThat(node.requests()).isEmpty();
+
+    run(command + " " + arguments);
+    assertThat(node.requests()).anyMatch(it -> it.contains(route));
+    assertThat(help(command)).startsWith("Usage: troupe " + command);
   }
 
   @ParameterizedTest

@@ -151,15 +151,16 @@ class SteeringCallsTest {
     done(admin().backup(backups(), true, progress -> {}));
     done(admin().export(directory.resolve("all.jsonl"), progress -> {}));
     done(admin().resumeAllCalls());
-    assertThat(run("restore --pause-calls " + backups()).failed(1)).contains("not empty");
+    assertThat(run("backup restore --pause-calls " + backups()).failed(1)).contains("not empty");
     tell("b", "card other");
     untilAsserted(() -> assertThat(outcomes).hasSize(2));
 
-    for (String load : List.of("restore " + backups(), "import " + directory + "/all.jsonl")) {
+    for (String load :
+        List.of("backup restore " + backups(), "import " + directory + "/all.jsonl")) {
       node.close();
       attempts.clear();
       outcomes.clear();
-      start("troupe.sharding.await-restore = " + load.startsWith("restore"));
+      start("troupe.sharding.await-restore = " + load.startsWith("backup"));
 
       run(load + " --pause-calls").done();
 

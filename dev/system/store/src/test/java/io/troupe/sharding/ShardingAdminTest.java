@@ -1,13 +1,11 @@
 package io.troupe.sharding;
 
 import static io.troupe.rig.Jobs.done;
-import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.GroupStatus;
-import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
 import io.troupe.rig.Rig;
 import java.nio.file.Path;
@@ -79,18 +77,5 @@ class ShardingAdminTest {
   @Test
   void recovery_leaves_groups_alone_that_have_a_majority() {
     assertThat(done(admin.recover(List.of(admin.self())))).isEmpty();
-  }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void the_classes_of_earlier_releases_forward_and_fail_with_their_exceptions() {
-    var store = io.troupe.sharding.store.ShardedStore.get(cluster.system("node-1"));
-
-    assertThat(store).isSameAs(io.troupe.sharding.store.ShardedStore.get(cluster.system("node-1")));
-    assertThat(get(get(store.ring()).admit(admin.self())).nodes()).containsExactly(store.self());
-    assertThat(get(store.ring()).drain(STRANGER))
-        .failsWithin(PATIENCE)
-        .withThrowableThat()
-        .withCauseInstanceOf(MembersChangeException.Refused.class);
   }
 }

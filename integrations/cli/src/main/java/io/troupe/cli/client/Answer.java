@@ -10,11 +10,6 @@ import io.troupe.cli.console.ExitCode;
  * @param body a missing node if it is empty or no JSON
  */
 public record Answer(NodeAddress from, int status, JsonNode body) {
-  /** Returns whether the server, which may be anybody's, has no such route. */
-  boolean isForeign() {
-    return (status == 404 || status == 405) && !body.has("detail");
-  }
-
   /** Returns whether the node cannot answer now, but may later. */
   boolean isBusy() {
     return status == 429 || status == 502 || status == 503 || status == 504;

@@ -95,11 +95,9 @@ public final class ConnectionOptions {
     boolean hasTls = trusted.isPresent() || shown.isPresent();
     List<NodeAddress> addresses = addresses(hasTls ? "https" : "http");
     Optional<SSLContext> tls = hasTls ? Optional.of(tls(trusted, shown)) : Optional.empty();
-    String command = topLevelCommand();
     return new NodeClient(
         new Exchange(CONNECT_TIMEOUT, Credentials.token(tokenFile, program().environment()), tls),
         addresses,
-        request -> program().substitute(command, request),
         Duration.ofSeconds(retrySeconds));
   }
 
@@ -142,9 +140,5 @@ public final class ConnectionOptions {
 
   private Program program() {
     return (Program) spec.root().userObject();
-  }
-
-  private String topLevelCommand() {
-    return spec.qualifiedName().split(" ", -1)[1];
   }
 }

@@ -38,17 +38,18 @@ public final class NoAnswer extends Exception {
     while (root.getCause() != null) {
       root = root.getCause();
     }
-    if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
-      boolean isUnknown = root instanceof UnresolvedAddressException;
-      return new NoAnswer(isUnknown ? Kind.UNKNOWN_HOST : Kind.NOT_CONNECTED, root);
-    } else if (failure instanceof SSLHandshakeException
-        || failure.getCause() instanceof SSLHandshakeException) {
-      return new NoAnswer(Kind.NO_TLS_CONNECTION, root);
-    } else if (failure instanceof InterruptedException) {
-      return new NoAnswer(Kind.INTERRUPTED, root);
-    }
-    boolean isTimeout = isLate || failure instanceof HttpTimeoutException;
-    return new NoAnswer(isTimeout ? Kind.TIMED_OUT : Kind.CONNECTION_LOST, root);
+    Kind kind =
+        switch (failure) {
+          case ConnectException _, HttpConnectTimeoutException _ ->
+              root instanceof UnresolvedAddressException ? Kind.UNKNOWN_HOST : Kind.NOT_CONNECTED;
+          case SSLHandshakeException _ -> Kind.NO_TLS_CONNECTION;
+          case Exception _ when failure.getCause() instanceof SSLHandshakeException ->
+              Kind.NO_TLS_CONNECTION;
+          case InterruptedException _ -> Kind.INTERRUPTED;
+          case HttpTimeoutException _ -> Kind.TIMED_OUT;
+          default -> isLate ? Kind.TIMED_OUT : Kind.CONNECTION_LOST;
+        };
+    return new NoAnswer(kind, root);
   }
 
   public Kind kind() {

@@ -10,7 +10,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * Asks one of several nodes: the one that answered last, or else the next that does. A change goes
@@ -25,20 +24,14 @@ public final class NodeClient {
 
   private final Exchange exchange;
   private final List<NodeAddress> addresses;
-  private final Function<Request, Optional<Request>> substitute;
   private final Duration retryFor;
   private final Set<NodeAddress> silent = new HashSet<>();
   private int current;
   private boolean wasBusy;
 
-  NodeClient(
-      Exchange exchange,
-      List<NodeAddress> addresses,
-      Function<Request, Optional<Request>> substitute,
-      Duration retryFor) {
+  NodeClient(Exchange exchange, List<NodeAddress> addresses, Duration retryFor) {
     this.exchange = exchange;
     this.addresses = addresses;
-    this.substitute = substitute;
     this.retryFor = retryFor;
   }
 
@@ -58,7 +51,7 @@ public final class NodeClient {
   }
 
   private NodeClient only(NodeAddress node) {
-    return new NodeClient(exchange, List.of(node), substitute, retryFor);
+    return new NodeClient(exchange, List.of(node), retryFor);
   }
 
   /** Returns how long work is followed without an answer. */
@@ -124,7 +117,7 @@ public final class NodeClient {
     Answer notNow = null;
     for (int tried = 0; tried < addresses.size(); tried++) {
       try {
-        Answer answer = ask(address(), request);
+        Answer answer = request.sendTo(address(), exchange);
         if (!answer.isNotNow()) {
           wasBusy = answer.isBusy();
           return answer;
@@ -144,16 +137,5 @@ public final class NodeClient {
     }
     String others = reasons.size() == 1 ? "" : " (nor does any other of " + addresses + " answer)";
     throw new CommandFailure(ExitCode.UNAVAILABLE, reasons.get(0) + others);
-  }
-
-  private Answer ask(NodeAddress node, Request request) throws CommandFailure {
-    Optional<Request> first = substitute.apply(request);
-    if (first.isPresent()) {
-      Answer answer = first.get().sendTo(node, exchange);
-      if (!answer.isForeign()) {
-        return answer;
-      }
-    }
-    return request.sendTo(node, exchange);
   }
 }

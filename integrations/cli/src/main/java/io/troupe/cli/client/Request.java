@@ -19,7 +19,7 @@ import java.util.Map;
  */
 public record Request(String method, String path, String body) {
   /** The path below which the management port has its routes. */
-  public static final String ROOT = "/troupe";
+  private static final String ROOT = "/troupe";
 
   static final String MAY_HAVE_HAPPENED =
       "The change may have happened, or not: look at the status, or repeat it";

@@ -10,7 +10,7 @@ public record StatusView(JsonNode json) {
    * One node.
    *
    * @param holds the shards that it holds or shall hold
-   * @param state such as ready, starting or stopping; empty from the demo's own API
+   * @param state such as ready, starting or stopping
    * @param notCounting its replicas that count in no majority yet
    */
   public record Node(
@@ -49,9 +49,9 @@ public record StatusView(JsonNode json) {
     return json.path("shards").asInt();
   }
 
-  /** Returns how many replicas a shard shall have. Earlier releases show only how many it has. */
+  /** Returns how many replicas a shard shall have. */
   public int replicasPerShard() {
-    return json.path("replicasPerShard").asInt(json.at("/table/0/nodes").size());
+    return json.path("replicasPerShard").asInt();
   }
 
   public int moving() {
@@ -60,14 +60,14 @@ public record StatusView(JsonNode json) {
 
   /** Returns whether the ring group has answered the node since its start. */
   public boolean isCurrent() {
-    return json.path("current").asBoolean(true);
+    return json.path("current").asBoolean();
   }
 
   public List<String> problems() {
     return Json.texts(json.path("problems"));
   }
 
-  /** Returns the finding of each of the {@link #problems}; none from earlier releases. */
+  /** Returns the finding of each of the {@link #problems}. */
   public List<Finding> findings() {
     return Json.list(
         json.path("findings"),
@@ -90,7 +90,7 @@ public record StatusView(JsonNode json) {
     return Json.texts(json.path("notices"));
   }
 
-  /** Returns the voters of the ring group; the demo's own API leaves them out. */
+  /** Returns the voters of the ring group. */
   public List<String> ringVoters() {
     return Json.texts(json.path("ringVoters"));
   }

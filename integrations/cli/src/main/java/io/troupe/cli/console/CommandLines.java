@@ -4,8 +4,12 @@ import io.troupe.persistence.Printable;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -62,29 +66,44 @@ public final class CommandLines {
     }
     String advice = "See " + name + " --help";
     if (wrong instanceof UnmatchedArgumentException unmatched) {
-      // Picocli suggests no hidden command, but a former spelling leads to the present one.
-      command
-          .getSubcommands()
-          .values()
-          .forEach(it -> it.getCommandSpec().usageMessage().hidden(false));
-      List<String> nearest = unmatched.getSuggestions();
-      if (!nearest.isEmpty()) {
-        advice = "Did you mean %s?".formatted(presentSpelling(command, nearest.get(0)));
-      }
+      advice = suggestion(unmatched).map("Did you mean %s?"::formatted).orElse(advice);
     }
     return explain(CommandFailure.usage(message + ". " + advice), command);
   }
 
-  private static String presentSpelling(CommandLine parent, String word) {
-    CommandLine named = parent.getSubcommands().get(word);
-    return parent.getSubcommands().values().stream()
-        .flatMap(noun -> noun.getSubcommands().values().stream())
-        .filter(verb ->
-            named != null
-                && verb.getCommand().getClass() == named.getCommand().getClass().getSuperclass())
-        .map(verb -> verb.getCommandSpec().qualifiedName())
+  /** Returns the nearest option or command, or the nearest verb under each noun that has it. */
+  private static Optional<String> suggestion(UnmatchedArgumentException wrong) {
+    CommandLine command = wrong.getCommandLine();
+    if (wrong.isUnknownOption() || wrong.getUnmatched().isEmpty()) {
+      return wrong.getSuggestions().stream()
+          .findFirst()
+          .map(option -> command.getCommandSpec().qualifiedName() + " " + option);
+    }
+    Map<String, String> spellings = new LinkedHashMap<>();
+    for (CommandLine noun : command.getSubcommands().values()) {
+      noun.getSubcommands()
+          .forEach((name, verb) ->
+              spellings.merge(name, verb.getCommandSpec().qualifiedName(), "%s or %s"::formatted));
+    }
+    command
+        .getSubcommands()
+        .forEach((name, own) -> spellings.put(name, own.getCommandSpec().qualifiedName()));
+    // Picocli compares a word only with the subcommands of one command.
+    CommandLine all = new CommandLine(CommandSpec.create());
+    spellings.keySet().forEach(name -> all.addSubcommand(name, CommandSpec.create()));
+    // It compares pairs of letters, and so underrates a name of which two letters were swapped.
+    List<Integer> typed = lettersOf(wrong.getUnmatched().getFirst());
+    List<String> nearest =
+        new UnmatchedArgumentException(all, wrong.getUnmatched()).getSuggestions();
+    return nearest.stream()
+        .filter(name -> lettersOf(name).equals(typed))
         .findFirst()
-        .orElse(parent.getCommandSpec().qualifiedName() + " " + word);
+        .or(() -> nearest.stream().findFirst())
+        .map(spellings::get);
+  }
+
+  private static List<Integer> lettersOf(String word) {
+    return word.chars().sorted().boxed().toList();
   }
 
   private static int explain(Exception failure, CommandLine command) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.cli.client.NodeClient;
 import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
-import io.troupe.cli.console.ExitCode;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -59,18 +58,11 @@ final class DeliveryFilterOptions {
     return query().isEmpty();
   }
 
-  /**
-   * Returns a page. A node of an older release would ignore the filter, and must not be trusted.
-   */
+  /** Returns a page. */
   JsonNode read(NodeClient client, String route, Optional<String> from, int limit)
       throws CommandFailure {
     String choice = query() + from.map(place -> "&from=" + Request.encoded(place)).orElse("");
-    JsonNode page = client.send(Request.get(route + "?limit=" + limit + choice));
-    if (!choice.isEmpty() && !page.has("next")) {
-      throw new CommandFailure(
-          ExitCode.NO, "this node's release has neither filters nor pages: upgrade all nodes");
-    }
-    return page;
+    return client.send(Request.get(route + "?limit=" + limit + choice));
   }
 
   private String query() throws CommandFailure {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
       "A send that is already on its way, or in the receiver's stash, may still take effect. The"
           + " sends behind it go on. Exits with 1 if the entity has none with this number."
     })
-public class DropDeliveryCommand implements Callable<Integer> {
+public final class DropDeliveryCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private Confirmation confirmation = new Confirmation();
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
           + " at most 100,000. The sends behind a dropped send go on, and may get stuck in turn."
           + " Exits with 1, and drops nothing, if none fits or a shard does not answer."
     })
-public class DropStuckCommand implements Callable<Integer> {
+public final class DropStuckCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private DeliveryFilterOptions filter = new DeliveryFilterOptions();
   @Mixin private Confirmation confirmation = new Confirmation();

@@ -3,7 +3,6 @@ package io.troupe.cli.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.troupe.cli.client.Answer;
@@ -161,9 +160,7 @@ public final class EntityCommand implements Callable<Integer> {
       int count = Math.min(PAGE, limit - deliveries.size());
       Request request =
           Request.get("/entity/deliveries?limit=%s%s&%s".formatted(count, start, query));
-      Answer answer = client.answerTo(request);
-      // A node of an earlier release has no such route, and its store has no sends or timers.
-      JsonNode page = answer.status() == 404 ? MissingNode.getInstance() : answer.orFail(request);
+      JsonNode page = client.send(request);
       page.path("deliveries").forEach(deliveries::add);
       hasMore = page.hasNonNull("next") && !page.path("deliveries").isEmpty();
       start = "&from=" + Request.encoded(page.path("next").asText());

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
       "Pages lack the entity's rows until they can be made, which is tried each minute. Exits with"
           + " 1 if the view does not wait for this entity."
     })
-public class LeaveOutCommand implements Callable<Integer> {
+public final class LeaveOutCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private Confirmation confirmation = new Confirmation();
 

@@ -97,10 +97,13 @@ final class MendBatches {
   void mendPlanned() throws CommandFailure {
     for (Map<String, String> versions : plans) {
       Map<String, Object> fields =
-          new HashMap<>(Map.of("ids", versions.keySet(), "versions", versions.values()));
-      if (isEvenIfWritten) { // an earlier release refuses the field
-        fields.put("evenIfWritten", true);
-      }
+          Map.of(
+              "ids",
+              versions.keySet(),
+              "versions",
+              versions.values(),
+              "evenIfWritten",
+              isEvenIfWritten);
       mended += run("/mend", fields).path("mended").size();
     }
     plans.clear();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
           + " NODE`. If most disks are lost but some survive, `troupe recover` usually loses less."
           + " If only some entities are wrong, see `troupe help mend`."
     })
-public class RestoreCommand extends JobCommand {
+public final class RestoreCommand extends JobCommand {
   @Parameters(paramLabel = "SOURCE", description = Arguments.ON_NODE)
   private String source = "";
 

@@ -1,6 +1,5 @@
 package io.troupe.cli.group;
 
-import io.troupe.cli.client.Answer;
 import io.troupe.cli.client.ConnectionOptions;
 import io.troupe.cli.client.GroupView;
 import io.troupe.cli.client.NodeClient;
@@ -283,8 +282,8 @@ public final class GroupCommand {
       GroupView group = currentViewOf(each);
       List<String> target = change.apply(group.next()).stream().sorted().toList();
       if (target.equals(group.next())) {
-        String doubt = isConfirmed(group) ? "" : ", as far as " + group.node() + " knows";
-        say(group.group() + ": nothing to do, the members are " + members(group) + doubt);
+        confirm(group);
+        say(group.group() + ": nothing to do, the members are " + members(group));
         continue;
       }
       say(group.group() + ": " + members(group) + " -> " + String.join(", ", target));
@@ -305,23 +304,11 @@ public final class GroupCommand {
     return ExitCode.OK;
   }
 
-  /**
-   * Fails if the leader has other members: a follower may not have heard of the last change.
-   *
-   * @return false if the follower runs a release that cannot ask its leader
-   */
-  private boolean isConfirmed(GroupView group) throws CommandFailure {
-    if (group.isLeader()) {
-      return true;
+  /** Fails if the leader has other members: a follower may not have heard of the last change. */
+  private void confirm(GroupView group) throws CommandFailure {
+    if (!group.isLeader()) {
+      api().send(request(group, "members?from=" + Request.encoded(String.join(",", group.next()))));
     }
-    Request check =
-        request(group, "members?from=" + Request.encoded(String.join(",", group.next())));
-    Answer answer = api().answerTo(check);
-    if (answer.status() == 400) {
-      return false;
-    }
-    answer.orFail(check);
-    return true;
   }
 
   /** A change names all members, and the leader refuses one that is made from an old list. */

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
       "",
       "If it runs, wait until no shard moves any more. That also follows a new node as it fills."
     })
-public class AdmitCommand implements Callable<Integer> {
+public final class AdmitCommand implements Callable<Integer> {
   /** Shards move a few at a time, and the next moves are planned after a pause. */
   private static final Duration QUIET = Duration.ofSeconds(3);
 
@@ -61,15 +61,11 @@ public class AdmitCommand implements Callable<Integer> {
         out.done(node + " counts again. Now follow `troupe status`");
         return ExitCode.OK;
       }
-      client.send(request(node));
+      client.send(Request.post("/nodes/" + Request.encoded(node) + "/admit"));
       busyNanos = System.nanoTime();
       Polling.follow(client, out, () -> look(client.status(), out));
     }
     return ExitCode.OK;
-  }
-
-  static Request request(String node) {
-    return Request.post("/nodes/" + Request.encoded(node) + "/admit");
   }
 
   private Optional<String> look(StatusView status, Printer out) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
       "Exits with 0 if so, and with 1 and the reasons if not. A yes reserves the stop: for some"
           + " 15 seconds, the node counts as stopped."
     })
-public class CanStopCommand implements Callable<Integer> {
+public final class CanStopCommand implements Callable<Integer> {
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
   @Spec private CommandSpec spec = CommandSpec.create();

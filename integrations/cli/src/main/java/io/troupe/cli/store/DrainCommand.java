@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
       "",
       "It takes none again until it is admitted. When it holds none, it can be stopped for good."
     })
-public class DrainCommand implements Callable<Integer> {
+public final class DrainCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "NODE", description = "Its troupe.node-id.")

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
       "Stop the nodes that have gone on from the copy, and name the node with `--at`. Gives up the"
           + " writes of the copy's side, and asks first. Then restart the node."
     })
-public class RejectCopyCommand implements Callable<Integer> {
+public final class RejectCopyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private Confirmation confirmation = new Confirmation();
 

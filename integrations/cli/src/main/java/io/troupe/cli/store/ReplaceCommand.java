@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
           + " use `troupe recover`. If all disks are lost, use `troupe backup restore SOURCE`. If"
           + " the disks are whole and entities are wrong, see `troupe help mend`."
     })
-public class ReplaceCommand implements Callable<Integer> {
+public final class ReplaceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "NODE", description = "Its troupe.node-id.")

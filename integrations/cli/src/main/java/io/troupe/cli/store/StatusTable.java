@@ -19,9 +19,6 @@ final class StatusTable {
             status.shards() + " shards" + moving + ", as " + from + " knows them",
             List.of("node", "rack", "weight", "holds", "leads", "state"),
             status.nodes().stream().map(StatusTable::row).toList()));
-    if (status.findings().isEmpty()) {
-      status.problems().forEach(out::warning);
-    }
     status.findings().forEach(finding -> print(finding, out));
     status.recentProblems().forEach(out::warning);
     status.notices().forEach(out::warning);
@@ -46,7 +43,7 @@ final class StatusTable {
     if (!node.isReachable()) {
       state.add("away");
     } else {
-      if (!node.state().isEmpty() && !node.state().equals("ready")) {
+      if (!node.state().equals("ready")) {
         state.add(node.state().replace('_', ' '));
       }
       if (node.notCounting() > 0) {

@@ -1,7 +1,6 @@
 package io.troupe.management.spi;
 
 import io.troupe.management.internal.node.ManagementNode;
-import io.troupe.management.internal.security.Endpoints;
 import io.troupe.management.internal.server.BoundedServer;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -66,14 +65,5 @@ public final class ApplicationServer {
               .ifPresent(why -> LOG.warn("The HTTP API ({}.host) {}", limits.section(), why));
           return binding.address();
         });
-  }
-
-  /**
-   * Answers a request of this server with one of Troupe's routes.
-   *
-   * @param path of that route, percent-encoded
-   */
-  public CompletionStage<HttpResponse> forward(HttpRequest request, String path) {
-    return node.answer(request, path, request.getAttribute(Endpoints.KEY).orElseThrow());
   }
 }

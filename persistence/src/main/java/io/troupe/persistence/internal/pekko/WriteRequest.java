@@ -46,12 +46,12 @@ public final class WriteRequest {
    * Returns the persistent actor of a request to write or delete events; empty for other messages.
    */
   public static Optional<ActorRef> actorOf(Object message) {
-    if (message instanceof JournalProtocol.DeleteMessagesTo deletion) {
-      return Optional.ofNullable(deletion.persistentActor());
-    }
-    return message instanceof JournalProtocol.WriteMessages write
-        ? Optional.ofNullable(write.persistentActor())
-        : Optional.empty();
+    return switch (message) {
+      case JournalProtocol.DeleteMessagesTo deletion ->
+          Optional.ofNullable(deletion.persistentActor());
+      case JournalProtocol.WriteMessages write -> Optional.ofNullable(write.persistentActor());
+      default -> Optional.empty();
+    };
   }
 
   /** Returns the actor that asks. */

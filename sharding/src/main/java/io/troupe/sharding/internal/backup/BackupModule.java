@@ -24,7 +24,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * the store. Every node needs them, because another node may read a cut from its replicas, or load
  * them.
  */
-public class BackupModule implements NodeModule {
+public final class BackupModule implements NodeModule {
   /** Returns a node's part in backups, and starts the store if need be. */
   public static NodeBackups backupsOf(ActorSystem<?> system) {
     return StoreParts.get(system, NodeBackups.class);

@@ -37,7 +37,7 @@ import troupe.shaded.protobuf.UnsafeByteOperations;
  * Messages to entities as bytes; those of the user go through their own serializers. Pekko creates
  * it.
  */
-public class EntityMessageSerializer extends SerializerWithStringManifest {
+public final class EntityMessageSerializer extends SerializerWithStringManifest {
   private static final int IDENTIFIER = 1742004;
   private static final Map<Class<?>, String> MANIFESTS =
       Map.of(

@@ -3,7 +3,6 @@ package io.troupe.testkit.linearizability.models;
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.Operation;
 import io.troupe.testkit.linearizability.OperationOutcome;
-import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 import java.util.HashSet;
 import java.util.List;
@@ -79,12 +78,5 @@ public record AppendOnlyLists<K, V>()
     return input ->
         Optional.of(input)
             .filter(it -> !(it instanceof Append<K, V> append) || read.contains(append.value));
-  }
-
-  @Deprecated
-  @Override
-  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
-  public boolean isObserver(Input<K, V> input, Outcome<Output<V>> outcome) {
-    return isObserver(input, outcome.toOperationOutcome());
   }
 }

@@ -2,7 +2,6 @@ package io.troupe.testkit.linearizability.models;
 
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.OperationOutcome;
-import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 
 /** A number, 0 at first. */
@@ -46,12 +45,5 @@ public record Counter() implements Model<Long, Counter.Input, Counter.Output> {
   @Override
   public boolean isObserver(Input input, OperationOutcome<Output> outcome) {
     return input instanceof Read;
-  }
-
-  @Deprecated
-  @Override
-  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
-  public boolean isObserver(Input input, Outcome<Output> outcome) {
-    return isObserver(input, outcome.toOperationOutcome());
   }
 }

@@ -3,7 +3,6 @@ package io.troupe.testkit.linearizability.models;
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.Operation;
 import io.troupe.testkit.linearizability.OperationOutcome;
-import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -77,12 +76,5 @@ public record FifoQueue<V>() implements Model<List<V>, FifoQueue.Input<V>, FifoQ
     return input ->
         Optional.of(input)
             .filter(it -> !(it instanceof Enqueue<V> enqueue) || dequeued.contains(enqueue.value));
-  }
-
-  @Deprecated
-  @Override
-  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
-  public boolean isObserver(Input<V> input, Outcome<Output<V>> outcome) {
-    return isObserver(input, outcome.toOperationOutcome());
   }
 }

@@ -3,7 +3,6 @@ package io.troupe.testkit.linearizability.models;
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.Operation;
 import io.troupe.testkit.linearizability.OperationOutcome;
-import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 import java.util.List;
 import java.util.Optional;
@@ -114,24 +113,16 @@ public record KeyValueMap<K, V>()
   }
 
   private Input<K, V> standIn(Input<K, V> input, Unseen<V> unseen) {
-    if (input instanceof Put<K, V> put) {
-      return new Put<>(put.key, unseen.standIn(put.value));
-    }
-    return input instanceof Cas<K, V> cas
-        ? new Cas<>(cas.key, cas.expected, unseen.standIn(cas.update))
-        : input;
+    return switch (input) {
+      case Put(K key, V value) -> new Put<>(key, unseen.standIn(value));
+      case Cas(K key, V expected, V update) -> new Cas<>(key, expected, unseen.standIn(update));
+      case Get<K, V> _, Delete<K, V> _ -> input;
+    };
   }
 
   @Override
   public Optional<Input<K, V>> unconditional(Input<K, V> input) {
     return Optional.of(input instanceof Cas<K, V> cas ? new Put<>(cas.key, cas.update) : input)
         .filter(changes -> !(changes instanceof Get));
-  }
-
-  @Deprecated
-  @Override
-  @SuppressWarnings("InlineMeSuggester") // Its annotation would be a dependency of users.
-  public boolean isObserver(Input<K, V> input, Outcome<Output<V>> outcome) {
-    return isObserver(input, outcome.toOperationOutcome());
   }
 }

@@ -2,7 +2,6 @@ package io.troupe.testkit.linearizability.models;
 
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.OperationOutcome;
-import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 import java.util.Optional;
 
@@ -49,12 +48,5 @@ public record Lock<N>() implements Model<Optional<N>, Lock.Input<N>, Lock.Output
   @Override
   public boolean isObserver(Input<N> input, OperationOutcome<Output> outcome) {
     return outcome.output().filter(Refused.class::isInstance).isPresent();
-  }
-
-  @Deprecated
-  @Override
-  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
-  public boolean isObserver(Input<N> input, Outcome<Output> outcome) {
-    return isObserver(input, outcome.toOperationOutcome());
   }
 }

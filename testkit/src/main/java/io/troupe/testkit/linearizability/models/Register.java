@@ -3,7 +3,6 @@ package io.troupe.testkit.linearizability.models;
 import io.troupe.testkit.linearizability.Model;
 import io.troupe.testkit.linearizability.Operation;
 import io.troupe.testkit.linearizability.OperationOutcome;
-import io.troupe.testkit.linearizability.Outcome;
 import io.troupe.testkit.linearizability.Step;
 import java.util.List;
 import java.util.Optional;
@@ -102,24 +101,16 @@ public record Register<V>() implements Model<Optional<V>, Register.Input<V>, Reg
   }
 
   private Input<V> standIn(Input<V> input, Unseen<V> unseen) {
-    if (input instanceof Write<V> write) {
-      return new Write<>(unseen.standIn(write.value));
-    }
-    return input instanceof Cas<V> cas
-        ? new Cas<>(cas.expected, unseen.standIn(cas.update))
-        : input;
+    return switch (input) {
+      case Write(V value) -> new Write<>(unseen.standIn(value));
+      case Cas(V expected, V update) -> new Cas<>(expected, unseen.standIn(update));
+      case Read<V> _ -> input;
+    };
   }
 
   @Override
   public Optional<Input<V>> unconditional(Input<V> input) {
     return Optional.of(input instanceof Cas<V> cas ? new Write<>(cas.update) : input)
         .filter(Write.class::isInstance);
-  }
-
-  @Deprecated
-  @Override
-  @SuppressWarnings("InlineMeSuggester") // its annotation would be a dependency of users
-  public boolean isObserver(Input<V> input, Outcome<Output<V>> outcome) {
-    return isObserver(input, outcome.toOperationOutcome());
   }
 }

@@ -44,7 +44,6 @@ import org.jspecify.annotations.Nullable;
  * A group as its users see it. Encodes on the caller's thread, admits or refuses, and tells the
  * replica: no other actor, no ask. Thread-safe.
  */
-@SuppressWarnings("deprecation") // three methods of HostedGroup are deprecated in Group
 public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   private final ReplicatedGroup<C, Q, R> group;
   private final Callers<ReplicaCommand, Outcome<R>> callers;

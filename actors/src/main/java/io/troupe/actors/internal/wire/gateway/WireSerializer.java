@@ -16,7 +16,7 @@ import troupe.shaded.protobuf.MessageLite;
  * Hello} as manifest {@code H}. Registered in {@code reference.conf}; see {@code
  * docs/internals/formats.md}.
  */
-public class WireSerializer extends ProtobufSerializer {
+public final class WireSerializer extends ProtobufSerializer {
   /** Part of the format: never changes, and no other serializer of a system may have it. */
   public static final int IDENTIFIER = 1_742_001;
 

@@ -12,7 +12,7 @@ import org.apache.pekko.actor.ExtendedActorSystem;
  * Serializes {@link LogEvent}s for the journal: a manifest of one letter for each event. Registered
  * in {@code reference.conf}; see {@code docs/internals/formats.md}.
  */
-public class LogEventSerializer extends EventSerializer {
+public final class LogEventSerializer extends EventSerializer {
   /** Part of the format: never changes, and no other serializer of a system may have it. */
   public static final int IDENTIFIER = 1_742_002;
 

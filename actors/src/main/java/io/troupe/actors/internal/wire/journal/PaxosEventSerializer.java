@@ -9,7 +9,7 @@ import org.apache.pekko.actor.ExtendedActorSystem;
  * Serializes what the roles of Paxos persist, {@link PaxosEvent}s and {@link RegisterEvent}s, for
  * the journal. Registered in {@code reference.conf}; see {@code docs/internals/formats.md}.
  */
-public class PaxosEventSerializer extends EventSerializer {
+public final class PaxosEventSerializer extends EventSerializer {
   /** Part of the format: never changes, and no other serializer of a system may have it. */
   public static final int IDENTIFIER = 1_742_003;
 

@@ -1,5 +1,6 @@
 package io.troupe.app.http;
 
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.app.cli.TroupeCommand;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code ./troupe group} and {@code ./troupe shards}, asked of a real node over HTTP. */
+/** {@code ./troupe group} and {@code ./troupe nodes}, asked of a real node over HTTP. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("full")
 class GroupHttpTest {
@@ -29,7 +30,7 @@ class GroupHttpTest {
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
     nodes.add(AppNode.start(AppSettings.ofOneNode(directory)));
-    run("shards status"); // waits for the groups of the shards
+    untilAsserted(() -> assertThat(run("status --check").exitCode()).isZero());
   }
 
   @AfterAll
@@ -56,15 +57,15 @@ class GroupHttpTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "status       | 0 | 3 shards, as",
-        "status       | 0 | node-1   unnamed        1       3",
-        "drain node-1 | 1 | node node-1 cannot be drained: all 1 nodes are needed",
-        "drain node-9 | 1 | there is no node node-9 that takes shards, only [node-1]",
-        "admit node-9 | 0 | node-9 takes its share of the shards when it runs",
-        "drain        | 2 | Missing required parameter: 'NODE'"
+        "status             | 0 | 3 shards, as",
+        "status             | 0 | node-1   unnamed        1       3",
+        "nodes drain node-1 | 1 | node node-1 cannot be drained: all 1 nodes are needed",
+        "nodes drain node-9 | 1 | there is no node node-9 that takes shards, only [node-1]",
+        "nodes admit node-9 | 0 | node-9 takes its share of the shards when it runs",
+        "nodes drain        | 2 | Missing required parameter: 'NODE'"
       })
   void every_command_about_shards_has_one_clear_answer(String command, int exitCode, String text) {
-    Answer answer = run("shards " + command);
+    Answer answer = run(command);
 
     assertThat(answer.text()).contains(text);
     assertThat(answer.exitCode()).isEqualTo(exitCode);

@@ -261,13 +261,13 @@ class KvHttpTest {
   /** What a proxy passes on counts as from beyond loopback. */
   @ParameterizedTest
   @CsvSource({
-    "PUT, /shards/drain/node-1, 403",
-    "PUT, /groups/kv/leader, 403",
+    "POST, /troupe/nodes/node-1/drain, 403",
+    "PUT, /troupe/groups/kv/leader, 403",
     "POST, /troupe/nodes/node-1/drain, 403",
     "GET, /kv/never-written, 404",
     "GET, /status, 200",
-    "GET, /shards, 200",
-    "GET, /groups/kv, 200"
+    "GET, /troupe/groups, 200",
+    "GET, /troupe/groups/kv, 200"
   })
   void other_machines_get_the_keys_but_cannot_change_the_cluster(
       String method, String path, int status) throws Exception {

@@ -101,7 +101,7 @@ record Report(
   /**
    * The sends, timers and calls of the shards that the node leads.
    *
-   * @param calls the first kinds that wait or are paused. Older releases leave it out
+   * @param calls the first kinds that wait or are paused. The JSON lacks it if there are none
    */
   record Deliveries(
       long sends,

@@ -72,8 +72,6 @@ public final class DataReads {
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(problemOf(failure)));
           } catch (IllegalArgumentException e) {
             return CompletableFuture.failedStage(problemOf(e));
-          } catch (IllegalStateException e) {
-            throw new Problem(409, "Level too low", String.valueOf(e.getMessage())).raised();
           }
         },
         view);

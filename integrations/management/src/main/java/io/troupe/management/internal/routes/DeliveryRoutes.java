@@ -124,14 +124,10 @@ public final class DeliveryRoutes {
 
   private CompletionStage<StuckDeliveries> read(
       DeliveryFilter filter, Optional<String> from, int limit, boolean isAll) {
-    try {
-      return (isAll
-              ? StuckDeliveries.readAll(system, filter, from, limit)
-              : StuckDeliveries.read(system, filter, from, limit))
-          .orElseThrow(DataReads.NOT_OPEN::raised);
-    } catch (IllegalStateException e) {
-      throw new Problem(409, "Level too low", String.valueOf(e.getMessage())).raised();
-    }
+    return (isAll
+            ? StuckDeliveries.readAll(system, filter, from, limit)
+            : StuckDeliveries.read(system, filter, from, limit))
+        .orElseThrow(DataReads.NOT_OPEN::raised);
   }
 
   private CompletionStage<HttpResponse> drop(Call call) {

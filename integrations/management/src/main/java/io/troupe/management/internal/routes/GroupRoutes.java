@@ -156,13 +156,13 @@ public final class GroupRoutes {
 
   /** Returns 409 if nothing is changed, and 504 if that is unknown. */
   static Problem problemOf(Throwable failure) {
-    Throwable cause = Stages.causeOf(failure);
-    if (cause instanceof MembersChangeException.Refused refused) {
-      return notChanged(String.valueOf(refused.getMessage()));
-    } else if (cause instanceof MembersChangeException unknown) {
-      return Problem.changeUnknown(String.valueOf(unknown.getMessage()));
-    }
-    throw new CompletionException(cause);
+    return switch (Stages.causeOf(failure)) {
+      case MembersChangeException.Refused refused ->
+          notChanged(String.valueOf(refused.getMessage()));
+      case MembersChangeException unknown ->
+          Problem.changeUnknown(String.valueOf(unknown.getMessage()));
+      case Throwable other -> throw new CompletionException(other);
+    };
   }
 
   private static Problem notChanged(String why) {

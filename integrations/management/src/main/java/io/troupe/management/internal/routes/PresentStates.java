@@ -75,9 +75,7 @@ public final class PresentStates {
 
   /** Asks a node. The result never fails. */
   CompletionStage<Answer> ask(NodeId node, String type, String id) {
-    String notSent =
-        "the node is unreachable, or the store is below compatibility level 3. Ask that node"
-            + " itself";
+    String notSent = "the node is unreachable. Ask that node itself";
     return questions
         .ask(
             NODE_TIMEOUT,

@@ -55,11 +55,11 @@ record ProjectionView(
 
   /** An offset that is a text may be long, and is the application's own. */
   private static String shown(Object offset) {
-    if (offset instanceof Sequence sequence) {
-      return Long.toString(sequence.value());
-    } else if (offset instanceof TimeBasedUUID uuid) {
-      return uuid.value().toString();
-    }
-    return offset instanceof String ? "(a text)" : offset.toString();
+    return switch (offset) {
+      case Sequence sequence -> Long.toString(sequence.value());
+      case TimeBasedUUID uuid -> uuid.value().toString();
+      case String _ -> "(a text)";
+      default -> offset.toString();
+    };
   }
 }

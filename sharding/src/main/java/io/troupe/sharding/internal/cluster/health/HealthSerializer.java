@@ -30,7 +30,7 @@ import org.apache.pekko.serialization.SerializerWithStringManifest;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /** The messages about health as bytes. Pekko creates it. */
-public class HealthSerializer extends SerializerWithStringManifest {
+public final class HealthSerializer extends SerializerWithStringManifest {
   private static final int IDENTIFIER = 1742008;
 
   /** All nodes get the same replicas, one after the other. */

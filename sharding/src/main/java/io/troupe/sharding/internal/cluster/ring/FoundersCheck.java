@@ -19,7 +19,7 @@ import scala.collection.immutable.Seq;
  * second store, and each entity would exist twice. Pekko makes it, as {@code reference.conf} names
  * it.
  */
-public class FoundersCheck extends JoinConfigCompatChecker {
+public final class FoundersCheck extends JoinConfigCompatChecker {
   private static final Logger LOG = LoggerFactory.getLogger(FoundersCheck.class);
 
   @Override

@@ -37,7 +37,6 @@ import org.apache.pekko.actor.typed.ActorRef;
  * it. It accepts each command and forgets it. Each persistence id has one event, no snapshot and no
  * used key. Immutable.
  */
-@SuppressWarnings("deprecation") // only in Group, not in HostedGroup
 final class WarmUpGroup implements HostedGroup<Command, Query, Reply> {
   private static final Duration LEASE = Duration.ofSeconds(1);
   private static final Reply DONE =

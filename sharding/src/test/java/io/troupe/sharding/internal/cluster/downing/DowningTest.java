@@ -37,7 +37,9 @@ class DowningTest {
             nodes("abc"),
             List.of(),
             Set.of(),
-            true);
+            true,
+            List.of(),
+            3);
     StoreView view = Stores.view(A, moving, List.of());
 
     assertThat(view.isQuorum(nodes("ab")::contains)).isFalse();

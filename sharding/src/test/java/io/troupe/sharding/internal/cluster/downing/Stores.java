@@ -21,7 +21,9 @@ final class Stores {
     ShardTable table =
         new ShardTable(
             1, KeySpace.of(shards.length), List.of(shards).stream().map(Stores::nodes).toList());
-    return new Placement(table, Map.of(), List.of(), nodes(voters), List.of(), Set.of(), true);
+    int replicas = table.replicas().stream().mapToInt(List::size).max().orElseThrow();
+    return new Placement(
+        table, Map.of(), List.of(), nodes(voters), List.of(), Set.of(), true, List.of(), replicas);
   }
 
   static List<NodeId> nodes(String letters) {

@@ -127,7 +127,9 @@ public final class Reports {
             ids(holders),
             List.of(),
             Set.of(),
-            true);
+            true,
+            List.of(),
+            moves.values().stream().mapToInt(List::size).reduce(ids(holders).size(), Math::max));
     return new Survey(
         placement, nodes.keySet().stream().map(node -> report(node.value())).toList());
   }

@@ -166,7 +166,11 @@ public final class Copy implements Closeable {
         written.events().sum(),
         written.snapshots().sum(),
         written.states().sum(),
-        refusals.all());
+        refusals.all(),
+        0,
+        0,
+        0,
+        List.of());
   }
 
   @Override

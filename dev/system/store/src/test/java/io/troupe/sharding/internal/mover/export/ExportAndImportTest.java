@@ -70,7 +70,7 @@ class ExportAndImportTest {
   }
 
   private static Copied counts(long ids, long events, long snapshots, long states) {
-    return new Copied(ids, events, snapshots, states, new TreeMap<>());
+    return new Copied(ids, events, snapshots, states, new TreeMap<>(), 0, 0, 0, List.of());
   }
 
   @Test
