@@ -1,5 +1,7 @@
 package io.troupe.actors.internal.node;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.transport.NodeLevel;
@@ -52,12 +54,23 @@ final class OlderNodeCheck {
     CompletableFuture<Optional<Hello>> older = new CompletableFuture<>();
     ActorRef<NodeCommand> root =
         system.systemActorOf(probing(probe, older), NodeActor.NAME, TroupeDispatcher.SELECTOR);
-    Optional<Hello> found =
-        older.orTimeout(patience.plus(GRACE).toMillis(), TimeUnit.MILLISECONDS).join();
+    Optional<Hello> found = await(older, patience.plus(GRACE));
     if (found.isPresent()) {
       throw new TroupeConfigurationException(refusal(found.get(), directory));
     }
     return root;
+  }
+
+  private static Optional<Hello> await(CompletableFuture<Optional<Hello>> older, Duration limit) {
+    try {
+      return older.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the start of the node was interrupted", interrupted);
+    } catch (ExecutionException | TimeoutException failed) {
+      throw new IllegalStateException(
+          "the search for nodes of older releases did not end: start the node again", failed);
+    }
   }
 
   private static Behavior<NodeCommand> probing(

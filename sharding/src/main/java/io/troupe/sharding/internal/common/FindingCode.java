@@ -139,9 +139,4 @@ public enum FindingCode {
   public Finding of(List<NodeId> nodes, String summary, String remedy) {
     return new Finding(code, severity, nodes, summary, remedy);
   }
-
-  /** Returns the finding for a line that has come without a code. */
-  public static Finding ofLine(String line) {
-    return OTHER.of(line, "");
-  }
 }

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.LongAdder;
  * batch. An import therefore has the events of a tag in only one shard of each batch. A copy from
  * other plugins has large batches for the sake of speed, and a {@link BatchPlan} in case of a kill.
  */
-public final class StoreAppender implements Destination.Appender {
+final class StoreAppender implements Destination.Appender {
   private static final int BYTES_IN_COMMAND = 48 << 10;
   private static final int BYTES_IN_BATCH = 4 << 20;
 

@@ -96,7 +96,7 @@ class DirectPortTest {
     try (DirectPort here = open(0);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6);
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
       sendFirst(connection, probe);
 
       IntStream.range(1, 100).forEach(i -> assertThat(connection.send(envelope(i))).isTrue());
@@ -123,7 +123,7 @@ class DirectPortTest {
         probe.ref().tell(envelope);
       });
       for (int peer = 0; peer < 4; peer++) {
-        sendFirst(here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6), probe);
+        sendFirst(here.connect(THERE, here.hostOf(ADDRESS), there.access()), probe);
       }
     }
 
@@ -136,7 +136,7 @@ class DirectPortTest {
     try (DirectPort here = open(0)) {
       DirectPort there = open(0);
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6);
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
       sendFirst(connection, probe);
 
       there.close();
@@ -162,7 +162,7 @@ class DirectPortTest {
       there.receive(probe.ref()::tell);
       DirectConnection connection;
       try (ServerSocket old = new ServerSocket(there.access().port(), 1, oldAddress)) {
-        connection = here.connect(THERE, here.hostOf(NAMED), there.access(), 6);
+        connection = here.connect(THERE, here.hostOf(NAMED), there.access());
 
         old.accept().close();
       }
@@ -190,7 +190,7 @@ class DirectPortTest {
       there.greet(there.hostOf(ADDRESS), here.access(), hello);
 
       hellos.expectMessage(hello);
-      sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access(), 6), envelopes);
+      sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access()), envelopes);
       assertThat(here.hostOf(NAMED).movedTo()).contains(InetAddress.getLoopbackAddress());
     }
   }
@@ -223,7 +223,7 @@ class DirectPortTest {
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
       for (int connection = 0; connection < 3; connection++) {
-        sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access(), 6), probe);
+        sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access()), probe);
       }
 
       assertThat(lookUps).hasValue(2);
@@ -250,7 +250,7 @@ class DirectPortTest {
     try (DirectPort here = open(0);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6);
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
       sendFirst(connection, probe);
       CompletableFuture<Done> thawed = new CompletableFuture<>();
       AtomicInteger arrived = new AtomicInteger();
@@ -291,7 +291,7 @@ class DirectPortTest {
     try (DirectPort here = DirectPort.open(settings(0), kit.system(), LEASE, counting);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6);
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
       sendFirst(connection, probe);
       int before = attempts.get();
 
@@ -314,7 +314,7 @@ class DirectPortTest {
     try (DirectPort here = open(0);
         ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       DirectConnection connection =
-          here.connect(THERE, here.hostOf(ADDRESS), new DirectAccess(proxy.getLocalPort(), 7), 6);
+          here.connect(THERE, here.hostOf(ADDRESS), new DirectAccess(proxy.getLocalPort(), 7));
       try (Socket echoing = proxy.accept()) {
         echoing.getOutputStream().write(echoing.getInputStream().readNBytes(12));
         assertThat(echoing.getInputStream().read()).isEqualTo(-1);
@@ -337,7 +337,7 @@ class DirectPortTest {
         ServerSocket there = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       PeerHost host = here.hostOf(ADDRESS);
       DirectConnection connection =
-          here.connect(THERE, host, new DirectAccess(there.getLocalPort(), 7), 6);
+          here.connect(THERE, host, new DirectAccess(there.getLocalPort(), 7));
       try (Socket node = there.accept()) {
         assertThat(node.getInputStream().readNBytes(12)).hasSize(12);
 
