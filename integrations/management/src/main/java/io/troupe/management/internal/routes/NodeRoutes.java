@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeRoutes {
   private final ActorSystem<?> system;
   private final Store store;
+  private final OldCopyDecisions withoutStore;
   private final Supplier<Problems> inFigures;
   private @Nullable List<String> notices;
 
@@ -38,6 +39,7 @@ public final class NodeRoutes {
   public NodeRoutes(ActorSystem<?> system, Store store, Supplier<Problems> inFigures) {
     this.system = system;
     this.store = store;
+    this.withoutStore = new OldCopyDecisions(system);
     this.inFigures = inFigures;
   }
 
@@ -69,14 +71,23 @@ public final class NodeRoutes {
         "/troupe/nodes/{node}/admit",
         call -> store.admin().admit(node(call)).thenCompose(this::decided));
     // Answers a status, once a node that has voted on an old copy of its disk counts again. The
-    // store goes on without the writes that the copy has made it forget.
+    // store goes on without the writes that the copy has made it forget. Without a store, the
+    // answer is `{}`.
     router.post(
         "/troupe/nodes/{node}/admit-old-copy",
-        call -> store.admin().admitOldCopy(node(call)).thenCompose(this::decided));
+        call ->
+            store.isAbsent()
+                ? withoutStore.admit(node(call))
+                : store.admin().admitOldCopy(node(call)).thenCompose(this::decided));
     // Answers a status, once this node has taken back the replicas that it had set aside for a copy
-    // of a disk. They run from its next start, without the writes of the copy's side.
+    // of a disk. They run from its next start, without the writes of the copy's side. Without a
+    // store, the answer is `{}`.
     router.post(
-        "/troupe/reject-copy", call -> store.admin().rejectCopy().thenCompose(this::decided));
+        "/troupe/reject-copy",
+        call ->
+            store.isAbsent()
+                ? withoutStore.reject()
+                : store.admin().rejectCopy().thenCompose(this::decided));
   }
 
   static NodeId node(Call call) {

@@ -67,6 +67,11 @@ public final class Store {
     return awaited().admin();
   }
 
+  /** Returns whether the application has no store. Blocks for a moment at most. */
+  public boolean isAbsent() {
+    return awaited().foundNone();
+  }
+
   /** Returns the store, or ends the request with 404 or 503. */
   public ShardingAdmin admin() {
     Lookup now = awaited();
