@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.pekko.RepliedErrors;
+import io.troupe.sharding.internal.base.pekko.RepliedErrors;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;

@@ -1,10 +1,10 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.admin.job.GuardedProgress;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.KeyFile;
 import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.backup.format.Verification;
+import io.troupe.sharding.internal.node.job.GuardedProgress;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.URI;

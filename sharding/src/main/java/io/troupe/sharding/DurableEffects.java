@@ -1,11 +1,11 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.base.ViewLimits;
+import io.troupe.sharding.internal.base.pekko.JavaAndScala;
 import io.troupe.sharding.internal.entity.once.CallOutcomes;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects.Kind;
 import io.troupe.sharding.internal.entity.once.OnceBehaviors;
-import io.troupe.sharding.internal.pekko.JavaAndScala;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.backup.mend.MendList;
+import io.troupe.sharding.internal.backup.mend.MendRequest;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
-import io.troupe.sharding.internal.mend.MendList;
-import io.troupe.sharding.internal.mend.MendRequest;
 import java.net.URI;
 import java.time.Instant;
 import java.util.Collections;

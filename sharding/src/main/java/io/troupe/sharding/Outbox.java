@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.pekko.JavaAndScala;
+import io.troupe.sharding.internal.base.pekko.JavaAndScala;
 import java.time.Duration;
 import java.time.Instant;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;

@@ -1,7 +1,7 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.common.StateComparison;
-import io.troupe.sharding.internal.mover.rehearsal.RehearsalPlan;
+import io.troupe.sharding.internal.base.StateComparison;
+import io.troupe.sharding.internal.migration.rehearsal.RehearsalPlan;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

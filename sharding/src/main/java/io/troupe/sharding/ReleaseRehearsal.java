@@ -2,13 +2,13 @@ package io.troupe.sharding;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.admin.job.GuardedProgress;
+import io.troupe.sharding.internal.backup.rehearsal.BackupPart;
+import io.troupe.sharding.internal.backup.rehearsal.Expectations;
+import io.troupe.sharding.internal.backup.rehearsal.RehearsalReport;
+import io.troupe.sharding.internal.backup.rehearsal.Release;
+import io.troupe.sharding.internal.backup.rehearsal.ReleaseRun;
 import io.troupe.sharding.internal.entity.ShardingForScala;
-import io.troupe.sharding.internal.rehearsal.BackupPart;
-import io.troupe.sharding.internal.rehearsal.Expectations;
-import io.troupe.sharding.internal.rehearsal.Release;
-import io.troupe.sharding.internal.rehearsal.ReleaseRun;
-import io.troupe.sharding.internal.rehearsal.Report;
+import io.troupe.sharding.internal.node.job.GuardedProgress;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -295,7 +295,7 @@ public final class ReleaseRehearsal {
    * @throws IllegalArgumentException if no behavior was added
    */
   public Result run(Consumer<Progress> progress) throws IOException {
-    Report report =
+    RehearsalReport report =
         ReleaseRun.run(release, part, Optional.ofNullable(idFiles), new GuardedProgress(progress));
     return new Result(
         report.backup(),
@@ -307,7 +307,7 @@ public final class ReleaseRehearsal {
         report.warnings());
   }
 
-  private static Finding findingOf(Report.Finding found) {
+  private static Finding findingOf(RehearsalReport.Finding found) {
     Kind kind =
         switch (found.kind()) {
           case TYPE -> Kind.TYPE;

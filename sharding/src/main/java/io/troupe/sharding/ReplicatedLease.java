@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.lease.LeaseOwner;
+import io.troupe.sharding.internal.node.lease.LeaseOwner;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;

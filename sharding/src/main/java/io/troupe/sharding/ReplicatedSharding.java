@@ -1,10 +1,10 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.base.pekko.JavaAndScala;
 import io.troupe.sharding.internal.entity.CallAsks;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.entity.ShardingForScala;
 import io.troupe.sharding.internal.entity.delivery.ServedCall;
-import io.troupe.sharding.internal.pekko.JavaAndScala;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;

@@ -1,8 +1,8 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.common.ViewLimits;
-import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.base.ViewKeys;
+import io.troupe.sharding.internal.base.ViewLimits;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,9 +1,9 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.common.KeyParts;
-import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.common.ViewLimits;
-import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.base.KeyParts;
+import io.troupe.sharding.internal.base.ViewKeys;
+import io.troupe.sharding.internal.base.ViewLimits;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.entity.views.Cursors;
 import io.troupe.sharding.internal.entity.views.PageRequest;
 import io.troupe.sharding.internal.entity.views.ViewNames;

@@ -1,16 +1,16 @@
 package io.troupe.sharding;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.base.ViewKeys;
+import io.troupe.sharding.internal.base.ViewLimits;
+import io.troupe.sharding.internal.base.pekko.JavaAndScala;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.entity.views.Cursors;
 import io.troupe.sharding.internal.entity.views.MergedRows;
 import io.troupe.sharding.internal.entity.views.NodeViews;
 import io.troupe.sharding.internal.entity.views.ViewNames;
-import io.troupe.sharding.internal.pekko.JavaAndScala;
-import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
-import io.troupe.sharding.internal.plugins.journal.Plugins;
+import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.node.plugins.journal.Plugins;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

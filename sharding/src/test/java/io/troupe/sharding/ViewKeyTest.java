@@ -3,7 +3,7 @@ package io.troupe.sharding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.base.ViewKeys;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.DayOfWeek;

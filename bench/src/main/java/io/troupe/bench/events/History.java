@@ -1,9 +1,9 @@
 package io.troupe.bench.events;
 
 import io.troupe.bench.events.Account.Posted;
-import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.plugins.journal.EventCodec;
+import io.troupe.sharding.internal.node.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Refused;

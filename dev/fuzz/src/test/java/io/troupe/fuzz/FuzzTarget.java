@@ -8,7 +8,7 @@ import io.troupe.persistence.store.JournalRecordDecoder;
 import io.troupe.sharding.internal.backup.format.BackupDecoder;
 import io.troupe.sharding.internal.cluster.ring.RingStateDecoder;
 import io.troupe.sharding.internal.entity.EntityMessageDecoder;
-import io.troupe.sharding.internal.mover.export.ImportDecoder;
+import io.troupe.sharding.internal.migration.export.ImportDecoder;
 import io.troupe.sharding.internal.shard.machine.ShardSnapshotDecoder;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

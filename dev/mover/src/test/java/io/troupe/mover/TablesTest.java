@@ -16,7 +16,7 @@ import io.troupe.mover.Ledgers.Kind;
 import io.troupe.mover.Ledgers.Ledger;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
-import io.troupe.sharding.internal.mover.tables.Tables;
+import io.troupe.sharding.internal.migration.tables.Tables;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;

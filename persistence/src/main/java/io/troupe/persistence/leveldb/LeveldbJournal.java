@@ -10,8 +10,8 @@ import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.GuardedReplay;
 import io.troupe.persistence.plugin.Interception;
-import io.troupe.persistence.plugin.Leases;
 import io.troupe.persistence.plugin.Recoveries;
+import io.troupe.persistence.plugin.ReferenceCounts;
 import io.troupe.persistence.store.EventStore;
 import io.troupe.persistence.store.PersistentReprCodec;
 import io.troupe.persistence.store.RejectedException;
@@ -50,9 +50,9 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   private static final String PATH = "troupe.persistence.leveldb.journal";
   private static final Future<Boolean> NOTHING_WRITTEN = Futures.successful(true);
 
-  private static final Leases<JournalSettings, EventStore> OPEN = new Leases<>();
+  private static final ReferenceCounts<JournalSettings, EventStore> OPEN = new ReferenceCounts<>();
 
-  private final Leases.Lease<JournalSettings, EventStore> lease;
+  private final ReferenceCounts.Lease<JournalSettings, EventStore> lease;
   private final PersistentReprCodec codec;
   private final ExecutionContext reads;
   private final Recoveries recoveries = new Recoveries();
@@ -91,7 +91,7 @@ public final class LeveldbJournal extends AsyncWriteJournal {
         OPEN.acquirePatiently(
             settings.directory(),
             settings,
-            Leases.withFileAccess(
+            ReferenceCounts.withFileAccess(
                 context().system().settings().config(), settings.directory(), EventStore::open));
     Interception.install(this, this::onMessage);
   }
@@ -143,7 +143,7 @@ public final class LeveldbJournal extends AsyncWriteJournal {
    * @param path of the journal
    */
   public static CompletionStage<Void> scrub(Config config, String path) throws IOException {
-    Leases.Lease<JournalSettings, EventStore> lease = acquire(config, path);
+    ReferenceCounts.Lease<JournalSettings, EventStore> lease = acquire(config, path);
     try {
       return lease.value().scrub();
     } finally {
@@ -155,13 +155,13 @@ public final class LeveldbJournal extends AsyncWriteJournal {
    * Opens the journal at {@code path} of the actor system's configuration, or joins it if it is
    * open.
    */
-  static Leases.Lease<JournalSettings, EventStore> acquire(Config config, String path)
+  static ReferenceCounts.Lease<JournalSettings, EventStore> acquire(Config config, String path)
       throws IOException {
     JournalSettings settings = settingsAt(config, path);
     return OPEN.acquire(
         settings.directory(),
         settings,
-        Leases.withFileAccess(config, settings.directory(), EventStore::open));
+        ReferenceCounts.withFileAccess(config, settings.directory(), EventStore::open));
   }
 
   /**

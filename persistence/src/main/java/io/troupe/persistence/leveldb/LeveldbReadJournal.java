@@ -3,7 +3,7 @@ package io.troupe.persistence.leveldb;
 import com.typesafe.config.Config;
 import io.troupe.persistence.plugin.Envelopes;
 import io.troupe.persistence.plugin.JavaReadJournal;
-import io.troupe.persistence.plugin.Leases;
+import io.troupe.persistence.plugin.ReferenceCounts;
 import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.persistence.store.EventStore;
 import io.troupe.persistence.store.PersistentReprCodec;
@@ -42,7 +42,7 @@ public final class LeveldbReadJournal implements JavaReadJournal {
   /** The plugin's id, which is its path in the configuration. */
   public static final String IDENTIFIER = "troupe.persistence.leveldb.query";
 
-  private final Leases.Lease<?, EventStore> lease;
+  private final ReferenceCounts.Lease<?, EventStore> lease;
   private final PersistentReprCodec codec;
   private final Envelopes envelopes;
   private final ExecutionContext reads;

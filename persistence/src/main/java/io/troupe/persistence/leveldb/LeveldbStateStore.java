@@ -3,9 +3,9 @@ package io.troupe.persistence.leveldb;
 import com.typesafe.config.Config;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.settings.PluginSections;
-import io.troupe.persistence.plugin.Leases;
 import io.troupe.persistence.plugin.ObjectCodec;
 import io.troupe.persistence.plugin.Pending;
+import io.troupe.persistence.plugin.ReferenceCounts;
 import io.troupe.persistence.plugin.Serialized;
 import io.troupe.persistence.store.EventStore;
 import io.troupe.persistence.store.StateRecord;
@@ -46,7 +46,7 @@ public final class LeveldbStateStore implements DurableStateUpdateStore<Object> 
   /** The plugin's id, which is its path in the configuration. */
   public static final String IDENTIFIER = "troupe.persistence.leveldb.durable-state";
 
-  private final Leases.Lease<?, EventStore> lease;
+  private final ReferenceCounts.Lease<?, EventStore> lease;
   private final ObjectCodec codec;
   private final ExecutionContext reads;
   private final Pending pending;

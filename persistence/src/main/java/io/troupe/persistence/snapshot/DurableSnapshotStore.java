@@ -6,7 +6,7 @@ import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.Printable;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Interception;
-import io.troupe.persistence.plugin.Leases;
+import io.troupe.persistence.plugin.ReferenceCounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,9 +34,9 @@ import scala.concurrent.Future;
  */
 public final class DurableSnapshotStore extends SnapshotStore {
   private static final Logger LOG = LoggerFactory.getLogger(DurableSnapshotStore.class);
-  private static final Leases<Path, SnapshotDirectory> OPEN = new Leases<>();
+  private static final ReferenceCounts<Path, SnapshotDirectory> OPEN = new ReferenceCounts<>();
 
-  private final Leases.Lease<Path, SnapshotDirectory> lease;
+  private final ReferenceCounts.Lease<Path, SnapshotDirectory> lease;
   private final SnapshotDirectory files;
   private final SnapshotCodec codec;
   private final ExecutionContext io;
@@ -51,7 +51,7 @@ public final class DurableSnapshotStore extends SnapshotStore {
         OPEN.acquire(
             directory,
             directory,
-            Leases.withFileAccess(
+            ReferenceCounts.withFileAccess(
                 context().system().settings().config(), directory, SnapshotDirectory::open));
     this.files = lease.value();
     Interception.installInSnapshotStore(this, (message, pekko) -> pekko.accept(message));

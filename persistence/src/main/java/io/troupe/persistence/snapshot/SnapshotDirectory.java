@@ -6,7 +6,7 @@ import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.DurableFile;
-import io.troupe.persistence.plugin.Leases;
+import io.troupe.persistence.plugin.ReferenceCounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * The files of snapshots. There is a directory for each persistence id, and in it a file {@code
  * SEQUENCENR-TIMESTAMP.snapshot} for each snapshot.
  */
-final class SnapshotDirectory implements Leases.Shared {
+final class SnapshotDirectory implements ReferenceCounts.Shared {
   private static final Map<String, String> OWNER = Map.of("holds", "snapshots");
 
   /** Earlier releases wrote the digits of the default locale. */

@@ -7,7 +7,7 @@ import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.Puts;
 import io.troupe.persistence.database.Scrub;
-import io.troupe.persistence.plugin.Leases;
+import io.troupe.persistence.plugin.ReferenceCounts;
 import io.troupe.persistence.upgrade.JournalFromFormat3;
 import java.io.IOException;
 import java.util.List;
@@ -30,7 +30,7 @@ import scala.jdk.javaapi.FutureConverters;
  * <p>Threads: any. {@link #write} and {@link #delete} queue and return; only the first use of a
  * persistence id reads the database. {@link #highestNr} and {@link #replay} read it, too.
  */
-public final class EventStore implements Leases.Shared {
+public final class EventStore implements ReferenceCounts.Shared {
   private final StoreDirectory directory;
   private final Database database;
   private final GroupCommit commits;

@@ -168,7 +168,7 @@ public final class Acceptor {
 
   /** To one that has lost its memory, the answer is a promise of its ballot. */
   private void onIntroduce(NodeId from, Introduce message, long nowNanos) {
-    Standing before = joining.standing();
+    AcceptorMembership before = joining.standing();
     Introduction answer = joining.answer(from, message.who());
     boolean promises = joining.votes() && message.who().ballot().isAbove(state.promised());
     if (promises) {
@@ -185,7 +185,7 @@ public final class Acceptor {
   }
 
   private void onIntroduced(NodeId from, Introduced message, long nowNanos) {
-    Standing before = joining.standing();
+    AcceptorMembership before = joining.standing();
     Ballot asked = joining.ballot();
     joining.hear(from, message.who(), message.state().map(AcceptorState::promised));
     if (!joining.ballot().equals(asked)) {

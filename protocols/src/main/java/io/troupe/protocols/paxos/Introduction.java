@@ -9,4 +9,4 @@ package io.troupe.protocols.paxos;
  * @param ballot that the asked acceptor must promise before it answers, and an answer repeats;
  *     {@link Ballot#NONE} for none
  */
-public record Introduction(long question, Standing standing, Ballot ballot) {}
+public record Introduction(long question, AcceptorMembership standing, Ballot ballot) {}

@@ -49,11 +49,11 @@ public final class Joining {
   private final NodeId self;
   private final QuorumSystem quorums;
   private final long life;
-  private final Map<NodeId, Standing> heard = new HashMap<>();
+  private final Map<NodeId, AcceptorMembership> heard = new HashMap<>();
   private final Map<NodeId, Ballot> voters = new HashMap<>();
   private final Set<NodeId> recalled = new HashSet<>();
   private Map<NodeId, Long> beginners = Map.of();
-  private Standing standing;
+  private AcceptorMembership standing;
   private Ballot ballot = Ballot.NONE;
   private long question;
   private long outdated;
@@ -72,14 +72,18 @@ public final class Joining {
    * @throws IllegalStateException if it is a member among others than these
    */
   public Joining(
-      NodeId self, QuorumSystem quorums, Standing remembered, boolean hasPromised, long life) {
+      NodeId self,
+      QuorumSystem quorums,
+      AcceptorMembership remembered,
+      boolean hasPromised,
+      long life) {
     this.self = self;
     this.hasPromised = hasPromised;
     this.quorums = quorums;
     this.life = life;
     this.question = life << QUESTION_NUMBER_BITS;
     this.outdated = question;
-    this.standing = remembered.log() > 0 ? remembered : Standing.outside(2 * life);
+    this.standing = remembered.log() > 0 ? remembered : AcceptorMembership.outside(2 * life);
     if (isOfOthers(remembered)) {
       throw new IllegalStateException(
           "members cannot be changed: "
@@ -96,7 +100,7 @@ public final class Joining {
     return votes;
   }
 
-  public Standing standing() {
+  public AcceptorMembership standing() {
     return standing;
   }
 
@@ -130,7 +134,7 @@ public final class Joining {
 
   /** Returns the answer to a question. Its standing must be durable before it leaves. */
   public Introduction answer(NodeId from, Introduction asked) {
-    Standing theirs = asked.standing();
+    AcceptorMembership theirs = asked.standing();
     boolean takesItsPlace = theirs.isMember() || !asked.ballot().equals(Ballot.NONE);
     if (standing.isMember() && takesItsPlace && quorums.contains(from)) {
       standing = standing.knowing(Map.of(from, theirs.log()));
@@ -146,7 +150,7 @@ public final class Joining {
    * @param highest the largest ballot that an acceptor which votes has promised
    */
   public void hear(NodeId from, Introduction answer, Optional<Ballot> highest) {
-    Standing theirs = answer.standing();
+    AcceptorMembership theirs = answer.standing();
     boolean isOutdated = answer.question() <= outdated || answer.question() > question;
     if (votes || isOutdated || !quorums.contains(from)) {
       return;
@@ -168,7 +172,7 @@ public final class Joining {
 
   /** Another disk has taken the place of this one, or has had a clock that was ahead. */
   private void startAnew(long newer) {
-    standing = Standing.outside((newer + 1) | 1);
+    standing = AcceptorMembership.outside((newer + 1) | 1);
     ballot = Ballot.NONE;
     voters.clear();
     recalled.clear();
@@ -176,7 +180,7 @@ public final class Joining {
   }
 
   /** If the members began with this very log, which was empty then and is so now, it is one. */
-  private void joinIfAmongFirst(Standing theirs) {
+  private void joinIfAmongFirst(AcceptorMembership theirs) {
     boolean isAmongFirst =
         theirs.logOf(self) == standing.log() && standing.log() % 2 == 0 && !isOfOthers(theirs);
     if (!standing.isMember() && isAmongFirst) {
@@ -191,7 +195,7 @@ public final class Joining {
   }
 
   private void beginOrTakeOver() {
-    boolean isNew = heard.values().stream().noneMatch(Standing::isMember);
+    boolean isNew = heard.values().stream().noneMatch(AcceptorMembership::isMember);
     if (isNew && heard.keySet().containsAll(quorums.members())) {
       Map<NodeId, Long> all = new TreeMap<>();
       heard.forEach((node, theirs) -> all.put(node, theirs.log()));
@@ -202,7 +206,7 @@ public final class Joining {
         askAnew();
       }
     } else if (quorums.isPhase2Lost(voters.keySet())) {
-      standing = Standing.outside(standing.log() | 1);
+      standing = AcceptorMembership.outside(standing.log() | 1);
       Ballot highest = voters.values().stream().reduce(Ballot.NONE, Ballot::max);
       long round = Math.max(highest.round() + LEAP, life << QUESTION_NUMBER_BITS);
       ballot = new Ballot(round, self, standing.log());
@@ -262,7 +266,7 @@ public final class Joining {
     decide();
   }
 
-  private boolean isOfOthers(Standing some) {
+  private boolean isOfOthers(AcceptorMembership some) {
     return some.isMember() && !some.members().keySet().equals(Set.copyOf(quorums.members()));
   }
 
@@ -273,7 +277,7 @@ public final class Joining {
       return "votes";
     }
     String from = "heard from " + new TreeMap<>(heard).keySet() + " of " + quorums.members();
-    for (Map.Entry<NodeId, Standing> each : heard.entrySet()) {
+    for (Map.Entry<NodeId, AcceptorMembership> each : heard.entrySet()) {
       if (isOfOthers(each.getValue())) {
         return each.getKey()
             + " was started with other members: "

@@ -6,7 +6,7 @@ import io.troupe.protocols.Bytes;
 public sealed interface PaxosEvent {
 
   /** All that an acceptor remembers: it stands for every event before. */
-  record Restated(Standing standing, AcceptorState<Bytes> state) implements PaxosEvent {}
+  record Restated(AcceptorMembership standing, AcceptorState<Bytes> state) implements PaxosEvent {}
 
   /** An acceptor will accept nothing below {@code ballot}. */
   record Promised(Ballot ballot) implements PaxosEvent {}

@@ -12,7 +12,7 @@ import io.troupe.protocols.paxos.PaxosEvent.RoundsReserved;
  * have one each. Not thread-safe.
  */
 public final class PaxosMemory {
-  private Standing standing = Standing.outside(0);
+  private AcceptorMembership standing = AcceptorMembership.outside(0);
   private AcceptorState<Bytes> acceptor = AcceptorState.initial();
   private ReservedRounds rounds = ReservedRounds.NONE;
 
@@ -20,7 +20,7 @@ public final class PaxosMemory {
   public PaxosMemory() {}
 
   /** Returns whether the acceptor is a member, and with which log. */
-  public Standing standing() {
+  public AcceptorMembership standing() {
     return standing;
   }
 

@@ -85,7 +85,7 @@ class JoiningRulesTest {
   @Test
   void an_old_disk_does_not_vote_once_another_has_taken_its_place() {
     beginTogether();
-    Standing old = of(C).standing();
+    AcceptorMembership old = of(C).standing();
     start(C, 4);
     letAsk(C, A, B);
     letAsk(C, A, B); // under its ballot: they know of its new log before they answer
@@ -139,8 +139,9 @@ class JoiningRulesTest {
   @Test
   void p5_one_that_is_a_quorum_alone_votes_only_when_a_majority_knows_of_the_beginning() {
     List.of(A, B, C)
-        .forEach(
-            node -> acceptors.put(node, new Joining(node, HEAVY_A, Standing.outside(0), false, 1)));
+        .forEach(node ->
+            acceptors.put(
+                node, new Joining(node, HEAVY_A, AcceptorMembership.outside(0), false, 1)));
     letAsk(A, A, B, C);
     letAsk(A, A, B, C);
     letAsk(A, A);
@@ -186,12 +187,13 @@ class JoiningRulesTest {
   void nothing_is_taken_over_from_one_that_began_with_other_members() {
     QuorumSystem two = QuorumSystem.majority(List.of(A, B));
     acceptors.put(
-        B, new Joining(B, QuorumSystem.majority(List.of(B)), Standing.outside(0), false, 1));
+        B,
+        new Joining(B, QuorumSystem.majority(List.of(B)), AcceptorMembership.outside(0), false, 1));
     letAsk(B, B);
     letAsk(B, B);
     assertThat(votersOf(B)).containsExactly(B);
 
-    acceptors.put(A, new Joining(A, two, Standing.outside(0), false, 2));
+    acceptors.put(A, new Joining(A, two, AcceptorMembership.outside(0), false, 2));
     letAsk(A, A, B);
 
     assertThat(of(A).ballot()).isEqualTo(Ballot.NONE);
@@ -201,7 +203,7 @@ class JoiningRulesTest {
   @Test
   void a_journal_of_other_members_is_refused() {
     beginTogether();
-    Standing standing = of(A).standing();
+    AcceptorMembership standing = of(A).standing();
 
     assertThatThrownBy(() -> new Joining(A, QuorumSystem.majority(List.of(A)), standing, true, 9))
         .isInstanceOf(IllegalStateException.class)
@@ -223,7 +225,7 @@ class JoiningRulesTest {
 
   /** Starts an acceptor that remembers nothing. */
   private void start(NodeId node, long life) {
-    acceptors.put(node, new Joining(node, ALL, Standing.outside(0), false, life));
+    acceptors.put(node, new Joining(node, ALL, AcceptorMembership.outside(0), false, life));
   }
 
   private void restart(NodeId node, long life) {

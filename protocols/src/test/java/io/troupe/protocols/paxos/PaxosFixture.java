@@ -35,7 +35,7 @@ final class PaxosFixture {
   static Acceptor acceptor(NodeId self, SynodMembers synod, List<PaxosEvent> events) {
     SortedMap<NodeId, Long> members = new TreeMap<>();
     synod.acceptors().forEach(each -> members.put(each, 2L));
-    Standing standing = new Standing(2, members);
+    AcceptorMembership standing = new AcceptorMembership(2, members);
     PaxosMemory memory = new PaxosMemory();
     memory.apply(new PaxosEvent.Restated(standing, AcceptorState.initial()));
     events.forEach(memory::apply);

@@ -1,10 +1,10 @@
 package io.troupe.sharding.plugin;
 
 import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.plugins.journal.Plugins;
-import io.troupe.sharding.internal.plugins.journal.StateStorage;
-import io.troupe.sharding.internal.plugins.query.Selection;
-import io.troupe.sharding.internal.plugins.query.StateQueries;
+import io.troupe.sharding.internal.node.plugins.journal.Plugins;
+import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
+import io.troupe.sharding.internal.node.plugins.query.Selection;
+import io.troupe.sharding.internal.node.plugins.query.StateQueries;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.plugin;
 
 import io.troupe.persistence.plugin.ScalaReadJournal;
-import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.node.plugins.journal.Results;
 import java.time.Instant;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.Persistence;

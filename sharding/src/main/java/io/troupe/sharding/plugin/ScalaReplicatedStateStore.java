@@ -1,9 +1,9 @@
 package io.troupe.sharding.plugin;
 
 import io.troupe.persistence.plugin.ScalaStateStore;
-import io.troupe.sharding.internal.pekko.RecoveringActor;
-import io.troupe.sharding.internal.plugins.journal.Results;
-import io.troupe.sharding.internal.plugins.journal.StateStorage;
+import io.troupe.sharding.internal.base.pekko.RecoveringActor;
+import io.troupe.sharding.internal.node.plugins.journal.Results;
+import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.persistence.Persistence;

@@ -1,11 +1,11 @@
 package io.troupe.sharding.spi;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.mend.EntityHistory;
+import io.troupe.sharding.internal.backup.mend.EntityHistory;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.plugins.journal.Names;
-import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
+import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;

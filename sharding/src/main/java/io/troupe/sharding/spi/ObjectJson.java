@@ -1,9 +1,9 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.common.json.HiddenFields;
-import io.troupe.sharding.internal.common.json.JsonForms;
-import io.troupe.sharding.internal.common.json.JsonText;
-import io.troupe.sharding.internal.common.json.LinkedJackson;
+import io.troupe.sharding.internal.base.json.HiddenFields;
+import io.troupe.sharding.internal.base.json.JsonForms;
+import io.troupe.sharding.internal.base.json.JsonText;
+import io.troupe.sharding.internal.base.json.LinkedJackson;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;

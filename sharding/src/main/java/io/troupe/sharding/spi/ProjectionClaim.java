@@ -1,8 +1,8 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.plugins.projection.Positions;
-import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
-import io.troupe.sharding.internal.plugins.query.UnreadableException;
+import io.troupe.sharding.internal.node.plugins.projection.Positions;
+import io.troupe.sharding.internal.node.plugins.projection.StoredOffsets;
+import io.troupe.sharding.internal.node.plugins.query.UnreadableException;
 import io.troupe.sharding.internal.proto.projection.Position;
 import java.time.Duration;
 import java.util.Optional;

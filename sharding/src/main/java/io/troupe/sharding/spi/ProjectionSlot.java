@@ -1,10 +1,10 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.plugins.projection.Positions;
-import io.troupe.sharding.internal.plugins.projection.Slot;
-import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
-import io.troupe.sharding.internal.plugins.projection.UnknownTypes;
-import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.node.plugins.projection.Positions;
+import io.troupe.sharding.internal.node.plugins.projection.Slot;
+import io.troupe.sharding.internal.node.plugins.projection.StoredOffsets;
+import io.troupe.sharding.internal.node.plugins.projection.UnknownTypes;
+import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.projection.Feed;
 import io.troupe.sharding.internal.proto.projection.Import;
 import io.troupe.sharding.internal.proto.projection.Position;

@@ -1,10 +1,10 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.admin.job.Job;
-import io.troupe.sharding.internal.common.Steps;
-import io.troupe.sharding.internal.mend.EntityHistory;
+import io.troupe.sharding.internal.backup.mend.EntityHistory;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.base.pekko.TrialRecovery.Recovered;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.pekko.TrialRecovery.Recovered;
+import io.troupe.sharding.internal.node.job.Job;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,8 +1,8 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.sharding.internal.base.pekko.StateInMemory;
+import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.entity.Regions;
-import io.troupe.sharding.internal.pekko.StateInMemory;
-import io.troupe.sharding.internal.pekko.StoreContract;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -3,7 +3,7 @@ package io.troupe.sharding.spi;
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.ConfigLists;
 import io.troupe.sharding.Migration;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.migration.MigrationStatus;
 import io.troupe.sharding.internal.migration.ReplacedPlugins;
 import io.troupe.sharding.internal.node.StoreNode;

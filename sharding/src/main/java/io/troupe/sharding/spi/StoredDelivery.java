@@ -1,6 +1,6 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;

@@ -1,16 +1,16 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.plugins.projection.Backlog;
-import io.troupe.sharding.internal.plugins.projection.Layouts;
-import io.troupe.sharding.internal.plugins.projection.Positions;
-import io.troupe.sharding.internal.plugins.projection.ProjectionStates;
-import io.troupe.sharding.internal.plugins.projection.Slot;
-import io.troupe.sharding.internal.plugins.projection.StartedProjections;
-import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
-import io.troupe.sharding.internal.plugins.projection.UnknownTypes;
+import io.troupe.sharding.internal.node.plugins.projection.Backlog;
+import io.troupe.sharding.internal.node.plugins.projection.Layouts;
+import io.troupe.sharding.internal.node.plugins.projection.Positions;
+import io.troupe.sharding.internal.node.plugins.projection.ProjectionStates;
+import io.troupe.sharding.internal.node.plugins.projection.Slot;
+import io.troupe.sharding.internal.node.plugins.projection.StartedProjections;
+import io.troupe.sharding.internal.node.plugins.projection.StoredOffsets;
+import io.troupe.sharding.internal.node.plugins.projection.UnknownTypes;
 import io.troupe.sharding.internal.proto.projection.Import;
 import io.troupe.sharding.internal.proto.projection.Layout;
 import io.troupe.sharding.internal.proto.projection.Position;

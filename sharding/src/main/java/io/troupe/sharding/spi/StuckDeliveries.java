@@ -1,7 +1,7 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.operator.StuckSearch;
-import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.admin.StuckSearch;
+import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.cluster.downing.DowningActor;
-import io.troupe.sharding.internal.common.StoreSettings;
 import java.time.Duration;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Props;

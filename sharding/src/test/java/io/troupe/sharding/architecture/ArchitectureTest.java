@@ -13,12 +13,15 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.internal.admin.job.JobRunner;
+import io.troupe.sharding.internal.node.job.JobRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorCell;
@@ -32,6 +35,23 @@ import scala.runtime.BoxedUnit;
 /** The rules for the packages of this module. Those for Pekko hold in {@code actors}, too. */
 @Tag("structure")
 class ArchitectureTest {
+  private static final Pattern INTERNAL =
+      Pattern.compile("io\\.troupe\\.sharding\\.internal\\.(\\w+)");
+
+  /** The packages below {@code internal}, the lowest first. The first is generated. */
+  private static final List<String> LAYERS =
+      List.of(
+          "proto",
+          "base",
+          "shard",
+          "cluster",
+          "node",
+          "entity",
+          "backup",
+          "migration",
+          "admin",
+          "switching");
+
   private static final JavaClasses BOTH =
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -57,12 +77,25 @@ class ArchitectureTest {
   /** The public packages are facades, which internal ones use for their values. */
   @Test
   void internal_packages_know_each_other_one_way() {
-    slices()
-        .matching("io.troupe.sharding.internal.(*)..")
-        .should()
-        .beFreeOfCycles()
-        .check(SHARDING);
+    assertThat(
+            SHARDING.stream().map(ArchitectureTest::layerOf).filter(it -> !it.isEmpty()).distinct())
+        .containsExactlyInAnyOrderElementsOf(LAYERS);
+    assertThat(
+            SHARDING.stream()
+                .filter(type -> !layerOf(type).isEmpty())
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use ->
+                    LAYERS.indexOf(layerOf(use.getTargetClass()))
+                        > LAYERS.indexOf(layerOf(use.getOriginClass()))))
+        .as("no package uses a higher one")
+        .isEmpty();
     slices().matching("io.troupe.sharding.internal.(**)").should().beFreeOfCycles().check(SHARDING);
+  }
+
+  /** Returns the package directly below {@code internal}; empty for a class outside that. */
+  private static String layerOf(JavaClass type) {
+    Matcher below = INTERNAL.matcher(type.getPackageName());
+    return below.lookingAt() ? below.group(1) : "";
   }
 
   /** A class of the spi is either a way into the store, or a type that the store uses. */
@@ -167,7 +200,7 @@ class ArchitectureTest {
 
     assertThat(
             BOTH.stream()
-                .filter(type -> !type.getPackageName().endsWith(".internal.pekko"))
+                .filter(type -> !type.getPackageName().matches(".*\\.internal(\\.base)?\\.pekko"))
                 // It cannot be loaded without Cluster Bootstrap.
                 .filter(type -> !type.getSimpleName().equals("TroupeJoinDecider"))
                 .flatMap(type ->

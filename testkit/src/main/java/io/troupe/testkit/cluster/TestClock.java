@@ -19,7 +19,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * #pass} moves it. The store is called by name, as in {@link StoreReadiness}. Thread-safe.
  */
 final class TestClock extends Clock {
-  private static final String STORE = "io.troupe.sharding.internal.testclock.PassingTime";
+  private static final String STORE = "io.troupe.sharding.internal.entity.testclock.PassingTime";
 
   /** The store takes the time 0 for none, and a timer after the year 9999 for never. */
   private static final Instant FIRST = Instant.parse("1971-01-01T00:00:00Z");

@@ -27,7 +27,7 @@ public final class DeadLetterActor {
    * the envelope of a command with a key, a send or a timer, which an entity may leave unhandled.
    */
   private static final Pattern OWN_MESSAGE =
-      Pattern.compile("io\\.troupe\\.(actors|protocols|sharding)\\.(?!.*\\.once\\.Envelope$)");
+      Pattern.compile("io\\.troupe\\.(actors|protocols|sharding)\\.(?!.*\\.once\\.KeyedEnvelope$)");
 
   private DeadLetterActor() {}
 

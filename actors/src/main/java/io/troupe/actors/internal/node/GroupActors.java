@@ -91,7 +91,7 @@ final class GroupActors {
                 configured,
                 storage,
                 resources,
-                node.witness(),
+                node.staleDisks(),
                 node.incarnations(),
                 replicaSettings.leases() ? node.support() : Promises.NONE,
                 copyNeeded,

@@ -264,7 +264,7 @@ public final class Node implements ReplicaHost, Extension {
 
   @Override
   public OldCopies oldCopies() {
-    return running().witness();
+    return running().staleDisks();
   }
 
   @Override

@@ -21,7 +21,7 @@ import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.internal.transport.direct.TlsCheck;
-import io.troupe.actors.internal.transport.history.Witness;
+import io.troupe.actors.internal.transport.history.StaleDiskDetector;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
@@ -126,7 +126,7 @@ final class NodeStart {
     ActorRef<NodeCommand> root = null;
     long incarnation;
     LeaseFile leaseFile;
-    Witness witness;
+    StaleDiskDetector staleDisks;
     try {
       if (hasRun && level.level() < Compatibility.OLDEST && system.address().hasGlobalScope()) {
         Identity lastRun =
@@ -135,7 +135,7 @@ final class NodeStart {
       }
       level.store(Compatibility.OLDEST);
       incarnation = nextIncarnation(directory);
-      witness = openWitness(self, directory, incarnation);
+      staleDisks = openStaleDiskDetector(self, directory, incarnation);
       leaseFile =
           new LeaseFile(directory, settings.gateway().timing().lease(), surroundings::nanoTime);
     } catch (IOException unreadable) {
@@ -170,7 +170,7 @@ final class NodeStart {
                 met,
                 level,
                 filter,
-                witness,
+                staleDisks,
                 duplicates,
                 onDuplicate);
     ActorRef<NodeCommand> actor = runRoot(root, gateway);
@@ -194,7 +194,7 @@ final class NodeStart {
         support,
         level,
         port,
-        witness,
+        staleDisks,
         duplicates,
         new ReplicaIncarnations(incarnation));
   }
@@ -254,19 +254,19 @@ final class NodeStart {
     }
   }
 
-  private Witness openWitness(NodeId self, DataDirectory directory, long incarnation)
-      throws IOException {
-    Witness witness =
-        new Witness(
-            new Witness.Setup(
+  private StaleDiskDetector openStaleDiskDetector(
+      NodeId self, DataDirectory directory, long incarnation) throws IOException {
+    StaleDiskDetector staleDisks =
+        new StaleDiskDetector(
+            new StaleDiskDetector.Setup(
                 self,
                 directory.id(),
                 incarnation,
                 directory.resolve("histories"),
                 surroundings,
                 system.dispatchers().lookup(TroupeDispatcher.IO)));
-    onEnd(system, witness::close);
-    return witness;
+    onEnd(system, staleDisks::close);
+    return staleDisks;
   }
 
   private PeerFile openPeerFile(DataDirectory directory) {

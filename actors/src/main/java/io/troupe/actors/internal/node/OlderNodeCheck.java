@@ -1,7 +1,5 @@
 package io.troupe.actors.internal.node;
 
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.transport.NodeLevel;
@@ -12,7 +10,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;

@@ -3,7 +3,7 @@ package io.troupe.actors.internal.node;
 import io.troupe.actors.internal.group.replica.ReplicaIncarnations;
 import io.troupe.actors.internal.transport.Duplicates;
 import io.troupe.actors.internal.transport.direct.DirectPort;
-import io.troupe.actors.internal.transport.history.Witness;
+import io.troupe.actors.internal.transport.history.StaleDiskDetector;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.protocols.NodeId;
@@ -26,6 +26,6 @@ record RunningNode(
     SupportTable support,
     Compatibility compatibility,
     Optional<DirectPort> direct,
-    Witness witness,
+    StaleDiskDetector staleDisks,
     Duplicates duplicates,
     ReplicaIncarnations incarnations) {}

@@ -4,7 +4,7 @@ import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.paxos.Standing;
+import io.troupe.protocols.paxos.AcceptorMembership;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -20,7 +20,7 @@ public record RoleContext(
     RoleMail mail,
     ActorRef<SupervisorCommand> supervisor) {
   /** Returns a number for this start of an acceptor, larger than that of any earlier one. */
-  public long newIncarnation(Standing remembered) {
+  public long newIncarnation(AcceptorMembership remembered) {
     return Math.max(remembered.log() / 2 + 1, surroundings.currentTimeMillis());
   }
 }

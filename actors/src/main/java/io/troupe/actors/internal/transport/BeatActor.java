@@ -53,7 +53,7 @@ final class BeatActor {
     return Behaviors.receiveMessage(beat -> {
       long now = setup.surroundings().nanoTime();
       peers.forEach(peer -> peer.beat(peers.size(), now));
-      setup.witness().storeIfDue();
+      setup.staleDisks().storeIfDue();
       if (peers.stream().anyMatch(peer -> peer.mayHaveChanged(now))) {
         gateway.tell(new GatewayCommand.CheckSupport());
       }

@@ -47,7 +47,7 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
     super(context);
     this.turns = turns;
     ActorRef<Object> self = context.getSelf();
-    Peers peers = new Peers(setup, recipients, hello -> new Links(setup, hello, context));
+    Peers peers = new Peers(setup, recipients, hello -> new PeerConnections(setup, hello, context));
     Greeter greeter = new Greeter(setup, self.path(), context.getSystem().settings().config());
     this.handshake = new Handshake(setup, peers, greeter);
     this.liveness = new Liveness(setup, peers, recipients, greeter);

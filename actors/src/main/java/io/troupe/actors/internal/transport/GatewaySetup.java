@@ -2,7 +2,7 @@ package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.transport.direct.DirectPort;
-import io.troupe.actors.internal.transport.history.Witness;
+import io.troupe.actors.internal.transport.history.StaleDiskDetector;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * @param met the other nodes; the gateway writes it, others read it
  * @param level this node's compatibility level
  * @param filter turns other nodes away
- * @param witness notices old copies of disks
+ * @param staleDisks notices old copies of disks
  * @param duplicates the processes with the id of another node; the gateway writes it
  * @param onDuplicate gets the address of the node that holds this node's id, once
  */
@@ -37,7 +37,7 @@ public record GatewaySetup(
     Map<NodeId, MetNode> met,
     NodeLevel level,
     PeerFilter filter,
-    Witness witness,
+    StaleDiskDetector staleDisks,
     Duplicates duplicates,
     Consumer<String> onDuplicate) {
   /** Returns this node's id. */

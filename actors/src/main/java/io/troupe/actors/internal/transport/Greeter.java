@@ -118,6 +118,6 @@ final class Greeter {
 
   /** Returns the histories that this node's hellos have. */
   List<RunHistory> histories() {
-    return setup.identity().isGuest() ? List.of() : setup.witness().historiesForHello();
+    return setup.identity().isGuest() ? List.of() : setup.staleDisks().historiesForHello();
   }
 }

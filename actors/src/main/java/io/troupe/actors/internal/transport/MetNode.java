@@ -17,7 +17,7 @@ public record MetNode(
     PeerLink link, BooleanSupplier isReachable, BooleanSupplier isHeard, int understood) {
   /** Returns the link for sending. A node that is sent anything gets all heartbeats. */
   public PeerLink useLink() {
-    if (link instanceof Links links) {
+    if (link instanceof PeerConnections links) {
       links.noteUse();
     }
     return link;
@@ -26,9 +26,9 @@ public record MetNode(
   /** Returns what is known of the connections to it. */
   public Contact contact() {
     boolean isHeardNow = isReachable.getAsBoolean();
-    if (link instanceof Links links && links.artery().isStillRefused() && !isHeardNow) {
+    if (link instanceof PeerConnections links && links.artery().isStillRefused() && !isHeardNow) {
       return Contact.REFUSING;
-    } else if (link instanceof Links links && links.artery().isSilent() && isHeardNow) {
+    } else if (link instanceof PeerConnections links && links.artery().isSilent() && isHeardNow) {
       return Contact.WITHOUT_ARTERY;
     }
     return isHeardNow ? Contact.REACHABLE : Contact.SILENT;
@@ -36,12 +36,12 @@ public record MetNode(
 
   /** Returns why its direct port takes no connection, if that has lasted. */
   public Optional<Connections.BlockedPort> blockedPort() {
-    return link instanceof Links links ? links.blockedPort() : Optional.empty();
+    return link instanceof PeerConnections links ? links.blockedPort() : Optional.empty();
   }
 
   /** Sends a message to a system actor; returns false if it must go through Artery. */
   public boolean tellDirectly(String path, Object message) {
-    return link instanceof Links links && links.tellDirectly(path, message);
+    return link instanceof PeerConnections links && links.tellDirectly(path, message);
   }
 
   /** Returns its address, as Pekko writes it. */

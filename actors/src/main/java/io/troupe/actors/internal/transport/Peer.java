@@ -34,7 +34,7 @@ final class Peer {
 
   private final GatewaySetup setup;
   private final Hello hello;
-  private final Links links;
+  private final PeerConnections links;
   private final SupportTiming timing;
   private final Support support;
   private final Reachability reachability;
@@ -62,7 +62,7 @@ final class Peer {
   private long watchedNanos;
 
   /** Makes the peer that has sent {@code hello}. */
-  Peer(GatewaySetup setup, Hello hello, Links links) {
+  Peer(GatewaySetup setup, Hello hello, PeerConnections links) {
     this.setup = setup;
     this.hello = hello;
     this.links = links;
@@ -72,7 +72,7 @@ final class Peer {
     this.pace = new BeatPace(timing, now);
     this.silence = new PeerSilence(timing.lease());
     boolean isOfGuest = hello.isGuest() || setup.identity().isGuest();
-    this.exchange = isOfGuest ? null : setup.witness().meet(hello);
+    this.exchange = isOfGuest ? null : setup.staleDisks().meet(hello);
     this.watchedNanos = now;
     this.reachability = new Reachability(support, STALL_BEATS * timing.beat().toNanos(), now);
     heard();
@@ -169,7 +169,7 @@ final class Peer {
 
   /** Takes the histories of an envelope; returns whether its Raft messages may be delivered. */
   boolean onHistories(Optional<HistoryNews> news) {
-    return exchange == null || news.isEmpty() || setup.witness().receive(exchange, news.get());
+    return exchange == null || news.isEmpty() || setup.staleDisks().receive(exchange, news.get());
   }
 
   /** Returns whether the recipients were last told that the node is reachable. */
@@ -292,7 +292,7 @@ final class Peer {
     // The level may have risen while the node was lost.
     if (understands(level)) {
       long incarnation = setup.identity().incarnation();
-      Optional<HistoryNews> news = Optional.ofNullable(exchange).map(setup.witness()::newsFor);
+      Optional<HistoryNews> news = Optional.ofNullable(exchange).map(setup.staleDisks()::newsFor);
       links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level, round, news));
     }
   }

@@ -18,12 +18,12 @@ final class Peers {
   private final Map<NodeId, Peer> byNode = new ConcurrentHashMap<>();
   private final GatewaySetup setup;
   private final Recipients recipients;
-  private final Function<Hello, Links> connect;
+  private final Function<Hello, PeerConnections> connect;
 
   /**
    * @param connect opens the links to the sender of a hello
    */
-  Peers(GatewaySetup setup, Recipients recipients, Function<Hello, Links> connect) {
+  Peers(GatewaySetup setup, Recipients recipients, Function<Hello, PeerConnections> connect) {
     this.setup = setup;
     this.recipients = recipients;
     this.connect = connect;
@@ -50,7 +50,7 @@ final class Peers {
     boolean doubtsArtery =
         all().stream().anyMatch(it -> it.address().equals(hello.address()) && !it.isRefused());
     close(isEarlier);
-    Links links = connect.apply(hello);
+    PeerConnections links = connect.apply(hello);
     if (doubtsArtery) {
       links.artery().doubt();
     }

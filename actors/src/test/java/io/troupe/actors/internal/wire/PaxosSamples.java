@@ -6,6 +6,7 @@ import io.troupe.actors.internal.wire.journal.RegisterRestated;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.AcceptorState;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Introduction;
@@ -13,7 +14,6 @@ import io.troupe.protocols.paxos.LastAccepted;
 import io.troupe.protocols.paxos.PaxosEvent;
 import io.troupe.protocols.paxos.PaxosMessage;
 import io.troupe.protocols.paxos.Proposal;
-import io.troupe.protocols.paxos.Standing;
 import io.troupe.protocols.paxos.register.Holdings;
 import io.troupe.protocols.paxos.register.RegisterEvent;
 import io.troupe.protocols.paxos.register.RegisterKey;
@@ -38,9 +38,11 @@ final class PaxosSamples {
   private static final Proposal<RegisterState> NO_BYTES =
       new Proposal<>(LOW, RegisterState.of(Bytes.EMPTY));
 
-  private static final Standing MEMBER =
-      new Standing(12, new TreeMap<>(Map.of(new NodeId("node-1"), 12L, new NodeId("node-2"), 15L)));
-  private static final Introduction QUESTION = new Introduction(6, Standing.outside(13), HIGH);
+  private static final AcceptorMembership MEMBER =
+      new AcceptorMembership(
+          12, new TreeMap<>(Map.of(new NodeId("node-1"), 12L, new NodeId("node-2"), 15L)));
+  private static final Introduction QUESTION =
+      new Introduction(6, AcceptorMembership.outside(13), HIGH);
   private static final Introduction ANSWER = new Introduction(6, MEMBER, HIGH);
 
   private PaxosSamples() {}

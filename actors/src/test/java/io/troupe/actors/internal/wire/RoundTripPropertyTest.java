@@ -8,6 +8,7 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.AcceptorState;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Introduction;
@@ -15,7 +16,6 @@ import io.troupe.protocols.paxos.LastAccepted;
 import io.troupe.protocols.paxos.PaxosEvent;
 import io.troupe.protocols.paxos.PaxosMessage;
 import io.troupe.protocols.paxos.Proposal;
-import io.troupe.protocols.paxos.Standing;
 import io.troupe.protocols.paxos.register.Holdings;
 import io.troupe.protocols.paxos.register.RegisterEvent;
 import io.troupe.protocols.paxos.register.RegisterKey;
@@ -148,7 +148,7 @@ class RoundTripPropertyTest {
               RegisterMessage.Rejected.class,
               new RegisterMessage.Rejected(key(), low, high, random.nextBoolean())),
           entry(RegisterEvent.Accepted.class, new RegisterEvent.Accepted(key(), state, high)),
-          entry(Standing.class, standing()),
+          entry(AcceptorMembership.class, standing()),
           entry(AcceptorState.class, new AcceptorState<>(high, or(proposal))),
           entry(
               PaxosMessage.Introduced.class,
@@ -176,10 +176,10 @@ class RoundTripPropertyTest {
       return Optional.of(value).filter(any -> random.nextBoolean());
     }
 
-    private Standing standing() {
+    private AcceptorMembership standing() {
       return random.nextBoolean()
-          ? Standing.outside(counter(1))
-          : new Standing(counter(1), new TreeMap<>(Map.of(node(), counter(1))));
+          ? AcceptorMembership.outside(counter(1))
+          : new AcceptorMembership(counter(1), new TreeMap<>(Map.of(node(), counter(1))));
     }
 
     private <V> LastAccepted<V> or(Proposal<V> proposal) {

@@ -1,6 +1,6 @@
 package io.troupe.compatibility.documented;
 
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;

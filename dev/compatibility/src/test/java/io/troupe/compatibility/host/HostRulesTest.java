@@ -195,7 +195,8 @@ class HostRulesTest {
   }
 
   private static Stream<JavaClass> inPackagesForPekko() {
-    return TROUPE.stream().filter(it -> it.getPackageName().endsWith(".internal.pekko"));
+    return TROUPE.stream()
+        .filter(it -> it.getPackageName().matches(".*\\.internal(\\.base)?\\.pekko"));
   }
 
   /** A contract has its features in static fields, or is an enum with one for each constant. */

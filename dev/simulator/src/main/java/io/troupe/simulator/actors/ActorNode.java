@@ -171,7 +171,7 @@ final class ActorNode<P> implements FaultyNode {
     world.trace().record(id().value(), "start", "life " + lives);
     world.nodes().forEach(peer -> world.connections().replace(id(), peer));
     MountedDisk disk = new MountedDisk(parts.disk());
-    Links links = new Links(parts, world, lives, disk);
+    SimulatedSurroundings links = new SimulatedSurroundings(parts, world, lives, disk);
     SimulatedSystem process =
         new SimulatedSystem(
             ActorWorld.NAME,

@@ -2,7 +2,7 @@ package io.troupe.simulator.actors;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.SupportTiming;
-import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.base.LeaseIds;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.WriteRows;
 import io.troupe.sharding.internal.proto.store.Command;

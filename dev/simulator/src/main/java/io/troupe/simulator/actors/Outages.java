@@ -2,7 +2,7 @@ package io.troupe.simulator.actors;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;

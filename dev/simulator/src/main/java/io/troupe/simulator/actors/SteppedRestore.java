@@ -2,8 +2,6 @@ package io.troupe.simulator.actors;
 
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.admin.job.Job;
-import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
@@ -12,6 +10,8 @@ import io.troupe.sharding.internal.backup.restore.Replicas;
 import io.troupe.sharding.internal.backup.restore.Restore;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.JobKind;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReplicaLoad;

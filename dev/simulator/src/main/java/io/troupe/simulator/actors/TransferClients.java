@@ -4,7 +4,7 @@ import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.CommandFailedException;
 import io.troupe.sharding.KeyReusedException;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.actors.Booking.Kind;
 import java.time.Duration;

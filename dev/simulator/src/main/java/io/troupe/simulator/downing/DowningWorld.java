@@ -3,7 +3,7 @@ package io.troupe.simulator.downing;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.downing.Downing;
 import io.troupe.sharding.internal.cluster.downing.Ending;
-import io.troupe.sharding.internal.cluster.downing.Report;
+import io.troupe.sharding.internal.cluster.downing.PeerReport;
 import io.troupe.sharding.internal.cluster.downing.StoreView;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
@@ -261,7 +261,7 @@ final class DowningWorld {
   }
 
   /** As in Artery, a member's actor selections still reach those that it has quarantined. */
-  private void send(Life self, Report report, List<NodeId> beyondArtery) {
+  private void send(Life self, PeerReport report, List<NodeId> beyondArtery) {
     for (Life to : lives.values()) {
       boolean isAddressed = self.members.contains(to) || hears(self.node, to.node);
       boolean takesArtery =

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
-import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;

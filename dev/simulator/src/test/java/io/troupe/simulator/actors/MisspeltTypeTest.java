@@ -14,7 +14,7 @@ class MisspeltTypeTest extends StoreSteps {
   @Test
   void a_projection_warns_once_of_a_type_that_is_neither_started_nor_stored() {
     List<String> logged =
-        Warnings.of("io.troupe.sharding.internal.plugins.projection", soFar -> project());
+        Warnings.of("io.troupe.sharding.internal.node.plugins.projection", soFar -> project());
 
     assertThat(logged)
         .filteredOn(line -> line.contains("spelling-test"))

@@ -1,7 +1,7 @@
 package io.troupe.simulator.paxos;
 
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.Introduction;
-import io.troupe.protocols.paxos.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -41,7 +41,8 @@ final class Altered {
    * Hides that an acceptor is a member, so that one who hears this thinks that they begin together.
    */
   static Introduction asOutsider(Introduction who) {
-    return new Introduction(who.question(), Standing.outside(who.standing().log()), who.ballot());
+    return new Introduction(
+        who.question(), AcceptorMembership.outside(who.standing().log()), who.ballot());
   }
 
   /** Takes each input with {@code step}, and wakes when the real role does. */

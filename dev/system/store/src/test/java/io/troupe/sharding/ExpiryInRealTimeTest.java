@@ -12,7 +12,7 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.rig.Rig;
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
 import io.troupe.sharding.internal.proto.rows.DueOrder;

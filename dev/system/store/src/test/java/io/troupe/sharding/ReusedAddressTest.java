@@ -129,7 +129,7 @@ class ReusedAddressTest {
     Waiting.untilAsserted(() ->
         assertThat(
                 LocalBootstrap.get(front.classicSystem())
-                    .strangers()
+                    .foreignNodes()
                     .isAt(moved.address().toString()))
             .isTrue());
     assertThat(Accounts.deposit(front, "anna", 1)).isEqualTo(101);

@@ -2,12 +2,12 @@ package io.troupe.protocols.paxos.register;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.Outbox;
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.AcceptorState;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Introduction;
 import io.troupe.protocols.paxos.Joining;
 import io.troupe.protocols.paxos.Proposal;
-import io.troupe.protocols.paxos.Standing;
 import io.troupe.protocols.paxos.register.RegisterMessage.Accept;
 import io.troupe.protocols.paxos.register.RegisterMessage.Accepted;
 import io.troupe.protocols.paxos.register.RegisterMessage.Erase;
@@ -229,7 +229,7 @@ public final class RegisterAcceptor {
 
   /** To one that has lost its memory, the answer is a promise of its ballot for all keys. */
   private void onIntroduce(NodeId from, Introduce message, long nowNanos) {
-    Standing before = joining.standing();
+    AcceptorMembership before = joining.standing();
     Ballot ballot = message.who().ballot();
     Introduction answer = joining.answer(from, message.who());
     boolean promises = joining.votes() && ballot.isAbove(memory.promisedForAll());
@@ -257,7 +257,7 @@ public final class RegisterAcceptor {
     if (takeOver.isComplete()) {
       return;
     }
-    Standing before = joining.standing();
+    AcceptorMembership before = joining.standing();
     Ballot asked = joining.ballot();
     joining.hear(from, message.who(), message.held().map(Holdings::highest));
     if (!joining.standing().equals(before)) {

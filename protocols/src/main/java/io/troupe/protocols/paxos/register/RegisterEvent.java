@@ -1,8 +1,8 @@
 package io.troupe.protocols.paxos.register;
 
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Proposal;
-import io.troupe.protocols.paxos.Standing;
 
 /** One change of what a role must not forget. */
 public sealed interface RegisterEvent {
@@ -30,7 +30,7 @@ public sealed interface RegisterEvent {
    *
    * @param promised it will accept nothing below for any key
    */
-  record StandingChanged(Standing standing, Ballot promised) implements RegisterEvent {}
+  record StandingChanged(AcceptorMembership standing, Ballot promised) implements RegisterEvent {}
 
   /** A proposer may use rounds up to {@code upTo} in this life, and no later life will. */
   record RoundsReserved(long incarnation, long upTo) implements RegisterEvent {}

@@ -1,10 +1,10 @@
 package io.troupe.protocols.paxos.register;
 
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.AcceptorState;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Proposal;
 import io.troupe.protocols.paxos.ReservedRounds;
-import io.troupe.protocols.paxos.Standing;
 import io.troupe.protocols.paxos.register.RegisterEvent.Accepted;
 import io.troupe.protocols.paxos.register.RegisterEvent.Erased;
 import io.troupe.protocols.paxos.register.RegisterEvent.FloorRaised;
@@ -55,7 +55,7 @@ public final class RegisterMemory {
   private final NavigableMap<RegisterKey, HeldKey> keys = new TreeMap<>();
   private Ballot floor = Ballot.NONE;
   private ReservedRounds rounds = ReservedRounds.NONE;
-  private Standing standing = Standing.outside(0);
+  private AcceptorMembership standing = AcceptorMembership.outside(0);
   private Ballot promisedForAll = Ballot.NONE;
   private Ballot highest = Ballot.NONE;
   private long totalBytes;
@@ -106,7 +106,7 @@ public final class RegisterMemory {
   }
 
   /** Returns whether the acceptor is a member, and with which log. */
-  public Standing standing() {
+  public AcceptorMembership standing() {
     return standing;
   }
 

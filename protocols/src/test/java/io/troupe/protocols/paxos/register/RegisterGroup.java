@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Introduction;
 import io.troupe.protocols.paxos.ProposerSettings;
 import io.troupe.protocols.paxos.ReservedRounds;
-import io.troupe.protocols.paxos.Standing;
 import io.troupe.protocols.quorum.QuorumSystem;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ final class RegisterGroup {
   static RegisterAcceptor acceptor(NodeId self, List<NodeId> all, RegisterSettings settings) {
     SortedMap<NodeId, Long> members = new TreeMap<>();
     all.forEach(each -> members.put(each, 2L));
-    Standing standing = new Standing(2, members);
+    AcceptorMembership standing = new AcceptorMembership(2, members);
     RegisterMemory memory = new RegisterMemory();
     memory.apply(new RegisterEvent.StandingChanged(standing, Ballot.NONE));
     RegisterAcceptor acceptor =

@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.admin;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.AdminResult;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,4 +1,7 @@
-/** The status of the store, and the procedures that drain, admit, replace and recover nodes. */
+/**
+ * What operators ask for: the status, the procedures for nodes, erasure, and the start of every
+ * other job.
+ */
 @NullMarked
 package io.troupe.sharding.internal.admin;
 

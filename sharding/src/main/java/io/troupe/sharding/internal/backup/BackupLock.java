@@ -2,11 +2,11 @@ package io.troupe.sharding.internal.backup;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.admin.job.Job;
-import io.troupe.sharding.internal.admin.job.JobRunner;
-import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.JobRunner;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.ring.BackupRun;
 import io.troupe.sharding.internal.proto.ring.BackupState;
 import io.troupe.sharding.internal.proto.ring.BeginBackup;

@@ -8,7 +8,7 @@ import io.troupe.sharding.internal.backup.restore.ClusterReplicas;
 import io.troupe.sharding.internal.backup.restore.ClusterShards;
 import io.troupe.sharding.internal.backup.restore.Destination;
 import io.troupe.sharding.internal.backup.restore.Replicas;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreParts;
 import io.troupe.sharding.internal.shard.client.Shards;

@@ -2,13 +2,13 @@ package io.troupe.sharding.internal.backup;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.admin.job.Job;
-import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.cut.Cut;
 import io.troupe.sharding.internal.backup.cut.Cuts;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
 import io.troupe.sharding.internal.backup.format.Manifests;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;

@@ -3,12 +3,12 @@ package io.troupe.sharding.internal.backup;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.troupe.actors.spi.Stages;
-import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.cut.Cut;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
 import io.troupe.sharding.internal.backup.format.Checkpoints;
 import io.troupe.sharding.internal.backup.format.Manifests;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.cut.Checkpoint;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutPosition;

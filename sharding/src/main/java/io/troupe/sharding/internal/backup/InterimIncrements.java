@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.backup;
 
-import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
 import java.time.Duration;

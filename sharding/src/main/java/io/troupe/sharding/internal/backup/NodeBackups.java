@@ -2,13 +2,13 @@ package io.troupe.sharding.internal.backup;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.Backup;
-import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.backup.cut.CutSettings;
 import io.troupe.sharding.internal.backup.cut.Cuts;
 import io.troupe.sharding.internal.backup.cut.NodeRequests;
 import io.troupe.sharding.internal.backup.restore.LoadTransport;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.ring.Finding;

@@ -2,10 +2,10 @@ package io.troupe.sharding.internal.backup;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.backup.cut.Cut;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.cut.Checkpoint;

@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.backup;
 
 import io.troupe.actors.spi.Surroundings;
-import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.backup.format.Retention;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.backup;
 
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.ring.Finding;
 import java.net.URI;
 import java.time.Duration;

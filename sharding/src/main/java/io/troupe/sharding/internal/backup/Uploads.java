@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.backup;
 
 import io.troupe.sharding.internal.backup.format.BackupWriter;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity;
 
-import io.troupe.sharding.internal.common.Measurements;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.base.Measurements;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.AbstractActor;

@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.entity;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.pekko.LimitedEntityRef.Marked;
-import io.troupe.sharding.internal.pekko.OpenAsk;
-import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.base.pekko.LimitedEntityRef.Marked;
+import io.troupe.sharding.internal.base.pekko.OpenAsk;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;

@@ -2,10 +2,10 @@ package io.troupe.sharding.internal.entity;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.base.pekko.RegionStatus;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
-import io.troupe.sharding.internal.pekko.RegionStatus;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity;
 
-import io.troupe.sharding.internal.pekko.JavaAndScala;
+import io.troupe.sharding.internal.base.pekko.JavaAndScala;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;

@@ -2,8 +2,8 @@ package io.troupe.sharding.internal.migration;
 
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
-import io.troupe.sharding.internal.admin.job.Job;
-import io.troupe.sharding.internal.mover.copy.Copies;
+import io.troupe.sharding.internal.migration.copy.Copies;
+import io.troupe.sharding.internal.node.job.Job;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

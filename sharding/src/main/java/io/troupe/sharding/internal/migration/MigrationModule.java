@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.migration;
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
-import io.troupe.sharding.internal.common.SwitchSettings;
+import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.node.StoreParts;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;

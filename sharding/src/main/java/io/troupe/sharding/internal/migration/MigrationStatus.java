@@ -4,7 +4,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Migration;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import io.troupe.sharding.internal.proto.migration.MigrationStep;

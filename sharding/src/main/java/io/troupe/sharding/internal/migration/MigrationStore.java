@@ -1,11 +1,11 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.sharding.internal.admin.job.Blocking;
-import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.common.OwnStates;
-import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.node.MigrationGate;
 import io.troupe.sharding.internal.node.MigrationGate.Stored;
+import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;

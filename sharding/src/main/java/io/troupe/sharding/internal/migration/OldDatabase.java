@@ -2,12 +2,12 @@ package io.troupe.sharding.internal.migration;
 
 import com.typesafe.config.Config;
 import io.troupe.sharding.CopySource;
-import io.troupe.sharding.internal.admin.job.Refusal;
-import io.troupe.sharding.internal.common.SwitchSettings;
+import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.migration.ReplacedPlugins.Kind;
-import io.troupe.sharding.internal.mover.tables.JdbcEventTable;
-import io.troupe.sharding.internal.mover.tables.StateTable;
-import io.troupe.sharding.internal.mover.tables.Tables;
+import io.troupe.sharding.internal.migration.tables.JdbcEventTable;
+import io.troupe.sharding.internal.migration.tables.StateTable;
+import io.troupe.sharding.internal.migration.tables.Tables;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.migration.DatabasePosition;
 import io.troupe.sharding.internal.proto.migration.MigrationSource;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.troupe.sharding.internal.migration;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.admin.job.Blocking;
-import io.troupe.sharding.internal.mover.copy.Copies;
-import io.troupe.sharding.internal.mover.copy.store.CopyNotes;
-import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
-import io.troupe.sharding.internal.mover.source.SourceIndex;
-import io.troupe.sharding.internal.mover.tables.OffsetTable;
-import io.troupe.sharding.internal.mover.tables.OffsetTable.Worker;
-import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.migration.copy.Copies;
+import io.troupe.sharding.internal.migration.copy.store.CopyNotes;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.source.SourceIndex;
+import io.troupe.sharding.internal.migration.tables.OffsetTable;
+import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
+import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.migration.DatabasePosition;
 import java.util.ArrayList;
 import java.util.List;

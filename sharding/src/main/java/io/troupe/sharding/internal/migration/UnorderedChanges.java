@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.sharding.internal.mover.tables.Tables;
+import io.troupe.sharding.internal.migration.tables.Tables;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.troupe.sharding.internal.migration;
 
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Rehearsal;
-import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.entity.Regions;
-import io.troupe.sharding.internal.mover.rehearsal.RehearsalPlan;
-import io.troupe.sharding.internal.mover.rehearsal.RehearsalRun;
-import io.troupe.sharding.internal.pekko.StoreContract;
+import io.troupe.sharding.internal.migration.rehearsal.RehearsalPlan;
+import io.troupe.sharding.internal.migration.rehearsal.RehearsalRun;
+import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.proto.migration.MigrationVerification;
 import java.io.IOException;
 import java.util.Collections;

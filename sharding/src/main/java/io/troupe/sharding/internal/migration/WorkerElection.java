@@ -2,12 +2,12 @@ package io.troupe.sharding.internal.migration;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.backup.BackupModule;
-import io.troupe.sharding.internal.common.OwnStates;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
 import io.troupe.sharding.internal.node.MigrationGate;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.migration;
 
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.node.MigrationGate.Stored;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;

@@ -2,8 +2,8 @@ package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
-import io.troupe.sharding.internal.common.StoreSettings;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;

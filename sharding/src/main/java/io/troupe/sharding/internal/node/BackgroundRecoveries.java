@@ -2,8 +2,8 @@ package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Pace;
-import io.troupe.sharding.internal.common.Steps;
-import io.troupe.sharding.internal.pekko.RecoveryPermits;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.base.pekko.RecoveryPermits;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.Codec;
 import io.troupe.actors.spi.PrefacingCodec;
-import io.troupe.sharding.internal.common.ProtobufCodec;
+import io.troupe.sharding.internal.base.ProtobufCodec;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.machine.LeaderPromises;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.DiskSpace;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.StoreSettings;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

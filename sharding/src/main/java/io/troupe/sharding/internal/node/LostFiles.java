@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.node;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.database.DatabaseFiles;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.ring.Finding;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.shard.client.Shards;

@@ -3,8 +3,8 @@ package io.troupe.sharding.internal.node;
 import static io.troupe.persistence.DiskSpace.inMib;
 
 import io.troupe.persistence.DiskSpace;
-import io.troupe.sharding.internal.common.DiskRoom;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.DiskRoom;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.node;
 
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.proto.rows.PausedCalls;
 import io.troupe.sharding.internal.proto.rows.StoredCalls;
 import io.troupe.sharding.ring.Finding;

@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.client.Shard;

@@ -3,6 +3,13 @@ package io.troupe.sharding.internal.node;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.base.EntitySettings;
+import io.troupe.sharding.internal.base.LastResult;
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
+import io.troupe.sharding.internal.base.StoreSettings;
+import io.troupe.sharding.internal.base.SystemActors;
+import io.troupe.sharding.internal.base.pekko.AskNames;
 import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.cluster.bootstrap.SecondStore;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
@@ -22,13 +29,6 @@ import io.troupe.sharding.internal.cluster.placement.TypeWatch;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
-import io.troupe.sharding.internal.common.EntitySettings;
-import io.troupe.sharding.internal.common.LastResult;
-import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.common.StoreSettings;
-import io.troupe.sharding.internal.common.SystemActors;
-import io.troupe.sharding.internal.pekko.AskNames;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
@@ -173,7 +173,7 @@ public final class StoreNode implements Extension {
     watchDisk();
     prepareDeparture();
     followPekkoCluster();
-    ring.watch(now -> bootstrap.strangers().onState(ring.client().newestState()));
+    ring.watch(now -> bootstrap.foreignNodes().onState(ring.client().newestState()));
     ring.watch(this::startOrMoveShards);
     CompletableFuture<Void> ringStarted =
         changeEngine()

@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.switching;
 
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.RemoteActors;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.common.SwitchSettings;
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.RemoteActors;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
+import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;

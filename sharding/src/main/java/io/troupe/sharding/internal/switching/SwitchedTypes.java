@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.switching;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.common.SwitchSettings;
+import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.switching.MixedClusterActor.Counterpart;
 import java.net.URLEncoder;
 import org.apache.pekko.actor.ActorPaths;

@@ -2,7 +2,7 @@ package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.internal.transport.history.Witness;
+import io.troupe.actors.internal.transport.history.StaleDiskDetector;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.Members;
@@ -10,11 +10,11 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftReplica;
 
 /**
- * Tells the node's {@link Witness} what one life of a replica promises, and says when an old copy
- * of a disk, this node's or another's, ends that life. Belongs to the replica actor.
+ * Tells the node's {@link StaleDiskDetector} what one life of a replica promises, and says when an
+ * old copy of a disk, this node's or another's, ends that life. Belongs to the replica actor.
  */
 final class OldCopyGuard {
-  private final Witness witness;
+  private final StaleDiskDetector staleDisks;
   private final GroupId group;
   private final RaftReplica raft;
   private final long firstLogName;
@@ -24,8 +24,8 @@ final class OldCopyGuard {
   /**
    * @param firstLogName that of the witness when the log was read
    */
-  OldCopyGuard(Witness witness, GroupId group, RaftReplica raft, long firstLogName) {
-    this.witness = witness;
+  OldCopyGuard(StaleDiskDetector staleDisks, GroupId group, RaftReplica raft, long firstLogName) {
+    this.staleDisks = staleDisks;
     this.group = group;
     this.raft = raft;
     this.firstLogName = firstLogName;
@@ -50,7 +50,7 @@ final class OldCopyGuard {
             || event instanceof LogEvent.VoteCast
             || event instanceof LogEvent.SnapshotInstalled) {
           lastPromise = write.write();
-          witness.takePart();
+          staleDisks.takePart();
           return;
         }
       }
@@ -59,7 +59,7 @@ final class OldCopyGuard {
 
   void onPersisted(long write) {
     if (lastPersisted < lastPromise) {
-      witness.takePart();
+      staleDisks.takePart();
     }
     lastPersisted = write;
   }
@@ -71,17 +71,17 @@ final class OldCopyGuard {
 
   /** Returns whether the replica must start again, so that its log gets another name. */
   boolean needsNewName() {
-    return witness.firstLogName() != firstLogName;
+    return staleDisks.firstLogName() != firstLogName;
   }
 
   /** Sets the replica aside, and returns true, if its group may have gone on without its log. */
   boolean setAsideIfOutvoted() {
     Members members = raft.members();
     boolean isOutvoted =
-        (witness.isOutvotedAmong(members.voters()) || witness.isOutvotedAmong(members.next()))
+        (staleDisks.isOutvotedAmong(members.voters()) || staleDisks.isOutvotedAmong(members.next()))
             && raft.log().last().index() > 0;
     if (isOutvoted) {
-      witness.setAside(group);
+      staleDisks.setAside(group);
     }
     return isOutvoted;
   }

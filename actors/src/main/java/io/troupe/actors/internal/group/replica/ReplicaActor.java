@@ -17,7 +17,7 @@ import io.troupe.actors.internal.group.snapshot.ReplicaSnapshots;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
 import io.troupe.actors.internal.group.snapshot.SnapshotReply;
 import io.troupe.actors.internal.transport.Gateway;
-import io.troupe.actors.internal.transport.history.Witness;
+import io.troupe.actors.internal.transport.history.StaleDiskDetector;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.Members;
@@ -60,7 +60,7 @@ public final class ReplicaActor {
       Members configured,
       ReplicaStorage storage,
       NodeResources node,
-      Witness witness,
+      StaleDiskDetector staleDisks,
       ReplicaIncarnations incarnations,
       Promises promises,
       AtomicReference<LogPosition> copyNeeded,
@@ -110,7 +110,7 @@ public final class ReplicaActor {
 
   public static Behavior<ReplicaCommand> create(Setup setup) {
     return Behaviors.setup(actor -> {
-      if (setup.witness().isSetAside(setup.context().group())) {
+      if (setup.staleDisks().isSetAside(setup.context().group())) {
         return ReplicaBehavior.stopped(
             actor, setup.neighbors().supervisor(), OldCopyGuard.setAside());
       }
@@ -182,7 +182,7 @@ public final class ReplicaActor {
       stash.stash(recovered);
       return Behaviors.same();
     }
-    long firstLogName = setup.witness().firstLogName();
+    long firstLogName = setup.staleDisks().firstLogName();
     recovered.state().renameLogIfBefore(firstLogName);
     RaftReplica raft =
         new RaftReplica(
@@ -196,7 +196,7 @@ public final class ReplicaActor {
             data.catchUp());
     long earlier = Math.max(recovered.state().incarnation(), firstLogName);
     long incarnation = setup.incarnations().next(context.group(), earlier);
-    OldCopyGuard guard = new OldCopyGuard(setup.witness(), context.group(), raft, firstLogName);
+    OldCopyGuard guard = new OldCopyGuard(setup.staleDisks(), context.group(), raft, firstLogName);
     Replica replica = new Replica(setup, actor.getSelf(), data, raft, guard, incarnation);
     replica.start(
         stored.reaches(raft.log().snapshot()), Objects.requireNonNull(setup.copyNeeded().get()));

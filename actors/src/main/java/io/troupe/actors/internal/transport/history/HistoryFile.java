@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps what a {@link Witness} knows for its next run. Thread-safe; blocks. */
+/** Keeps what a {@link StaleDiskDetector} knows for its next run. Thread-safe; blocks. */
 final class HistoryFile {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryFile.class);
   private static final int FORMAT = 1;
@@ -25,7 +25,7 @@ final class HistoryFile {
   /**
    * All that the file holds.
    *
-   * @param firstLogName see {@link Witness#firstLogName}
+   * @param firstLogName see {@link StaleDiskDetector#firstLogName}
    */
   record Content(long firstLogName, List<GroupId> setAside, List<RunHistory> histories) {}
 

@@ -5,12 +5,12 @@ import static io.troupe.actors.internal.wire.format.Fields.natural;
 import io.troupe.actors.internal.wire.proto.PaxosProto;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.AcceptorState;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Introduction;
 import io.troupe.protocols.paxos.LastAccepted;
 import io.troupe.protocols.paxos.Proposal;
-import io.troupe.protocols.paxos.Standing;
 import io.troupe.protocols.paxos.register.RegisterKey;
 import io.troupe.protocols.paxos.register.RegisterState;
 import java.util.SortedMap;
@@ -35,18 +35,18 @@ public final class PaxosFields {
         natural("incarnation", ballot.getIncarnation()));
   }
 
-  public static PaxosProto.Standing encode(Standing standing) {
+  public static PaxosProto.Standing encode(AcceptorMembership standing) {
     PaxosProto.Standing.Builder builder = PaxosProto.Standing.newBuilder().setLog(standing.log());
     standing.members().forEach((node, log) -> builder.putMembers(node.value(), log));
     return builder.build();
   }
 
-  public static Standing decode(PaxosProto.Standing standing) {
+  public static AcceptorMembership decode(PaxosProto.Standing standing) {
     SortedMap<NodeId, Long> members = new TreeMap<>();
     standing
         .getMembersMap()
         .forEach((node, log) -> members.put(Fields.nodeId(node), natural("members", log)));
-    return new Standing(natural("log", standing.getLog()), members);
+    return new AcceptorMembership(natural("log", standing.getLog()), members);
   }
 
   public static PaxosProto.Introduction encode(Introduction who) {

@@ -13,11 +13,11 @@ import io.troupe.actors.internal.wire.RegisterItem;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Introduction;
 import io.troupe.protocols.paxos.LastAccepted;
 import io.troupe.protocols.paxos.Proposal;
-import io.troupe.protocols.paxos.Standing;
 import io.troupe.protocols.paxos.register.Change;
 import io.troupe.protocols.paxos.register.ChangeOutcome;
 import io.troupe.protocols.paxos.register.RegisterInput;
@@ -165,7 +165,7 @@ class RegisterRolesTest {
     while (!knowsIt) {
       Introduction question = ((Introduce) sent()).who();
       knowsIt = question.standing().isMember();
-      Standing peer = new Standing(2, question.standing().members());
+      AcceptorMembership peer = new AcceptorMembership(2, question.standing().members());
       Introduction answer = new Introduction(question.question(), peer, Ballot.NONE);
       acceptor.tell(received(new Introduced(answer, Optional.empty())));
     }

@@ -13,6 +13,7 @@ import io.troupe.actors.internal.wire.PaxosItem;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Introduction;
 import io.troupe.protocols.paxos.LastAccepted;
@@ -22,7 +23,6 @@ import io.troupe.protocols.paxos.PaxosMessage.Introduce;
 import io.troupe.protocols.paxos.PaxosMessage.Introduced;
 import io.troupe.protocols.paxos.Proposal;
 import io.troupe.protocols.paxos.ProposerSettings;
-import io.troupe.protocols.paxos.Standing;
 import io.troupe.protocols.paxos.SynodMembers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -216,7 +216,7 @@ class RolesTest {
     while (!knowsIt) {
       Introduction question = ((Introduce) sent()).who();
       knowsIt = question.standing().isMember();
-      Standing peer = new Standing(2, question.standing().members());
+      AcceptorMembership peer = new AcceptorMembership(2, question.standing().members());
       Introduction answer = new Introduction(question.question(), peer, Ballot.NONE);
       acceptor.tell(received(new Introduced(answer, Optional.empty())));
     }

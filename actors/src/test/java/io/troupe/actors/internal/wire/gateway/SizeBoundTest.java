@@ -23,12 +23,12 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.paxos.AcceptorMembership;
 import io.troupe.protocols.paxos.AcceptorState;
 import io.troupe.protocols.paxos.Ballot;
 import io.troupe.protocols.paxos.Introduction;
 import io.troupe.protocols.paxos.PaxosMessage;
 import io.troupe.protocols.paxos.Proposal;
-import io.troupe.protocols.paxos.Standing;
 import io.troupe.protocols.paxos.register.Holdings;
 import io.troupe.protocols.paxos.register.RegisterKey;
 import io.troupe.protocols.paxos.register.RegisterMessage;
@@ -74,7 +74,7 @@ class SizeBoundTest {
   private static final Introduction LONGEST_INTRODUCTION =
       new Introduction(
           MAX,
-          new Standing(
+          new AcceptorMembership(
               MAX,
               LONGEST_MEMBERS.voters().stream()
                   .collect(

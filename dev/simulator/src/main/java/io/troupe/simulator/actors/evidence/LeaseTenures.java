@@ -1,7 +1,7 @@
 package io.troupe.simulator.actors.evidence;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.base.LeaseIds;
 import io.troupe.sharding.internal.proto.lease.LeaseRecord;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;

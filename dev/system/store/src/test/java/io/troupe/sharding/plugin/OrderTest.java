@@ -9,7 +9,7 @@ import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
 import io.troupe.rig.NodeSettings;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.plugins.journal.EventCodec;
+import io.troupe.sharding.internal.node.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.Command;

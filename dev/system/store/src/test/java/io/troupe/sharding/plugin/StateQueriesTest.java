@@ -12,7 +12,7 @@ import io.troupe.persistence.database.StateDatabase;
 import io.troupe.rig.NodeSettings;
 import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;

@@ -13,7 +13,7 @@ import io.troupe.sharding.ReleaseRehearsal;
 import io.troupe.sharding.ReleaseRehearsal.Finding;
 import io.troupe.sharding.ReleaseRehearsal.Kind;
 import io.troupe.sharding.ReleaseRehearsal.Result;
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.rehearsal.Diary.Command;
 import io.troupe.sharding.rehearsal.Diary.Noted;
 import io.troupe.sharding.rehearsal.Diary.Page;

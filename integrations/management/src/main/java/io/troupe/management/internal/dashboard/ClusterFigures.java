@@ -1,11 +1,11 @@
 package io.troupe.management.internal.dashboard;
 
 import io.troupe.management.internal.dashboard.ClusterView.Node;
-import io.troupe.management.internal.dashboard.Report.Deliveries;
-import io.troupe.management.internal.dashboard.Report.Failures;
-import io.troupe.management.internal.dashboard.Report.Latencies;
-import io.troupe.management.internal.dashboard.Report.TypeFigures;
-import io.troupe.management.internal.dashboard.Report.Workers;
+import io.troupe.management.internal.dashboard.DashboardReport.Deliveries;
+import io.troupe.management.internal.dashboard.DashboardReport.Failures;
+import io.troupe.management.internal.dashboard.DashboardReport.Latencies;
+import io.troupe.management.internal.dashboard.DashboardReport.TypeFigures;
+import io.troupe.management.internal.dashboard.DashboardReport.Workers;
 import io.troupe.sharding.spi.JobSummary;
 import java.time.Duration;
 import java.util.Collection;
@@ -67,14 +67,14 @@ final class ClusterFigures {
       Workers projections,
       List<Job> jobs) {}
 
-  private record Heard(Report report, long nanos) {}
+  private record Heard(DashboardReport report, long nanos) {}
 
   private final Map<String, Heard> newest = new TreeMap<>();
   private final RecentFailures failures = new RecentFailures();
   private Failures sinceLastPoint = Failures.NONE;
 
   /** Takes a report. The failures in a node's first report are of no known second. */
-  synchronized void add(String node, Report report, long nanos) {
+  synchronized void add(String node, DashboardReport report, long nanos) {
     Heard before = newest.get(node);
     if (before != null) {
       Failures known =
@@ -87,8 +87,8 @@ final class ClusterFigures {
   }
 
   /** Returns the fresh reports, by node. */
-  synchronized Map<String, Report> fresh(long nanos) {
-    Map<String, Report> fresh = new TreeMap<>();
+  synchronized Map<String, DashboardReport> fresh(long nanos) {
+    Map<String, DashboardReport> fresh = new TreeMap<>();
     newest.entrySet().stream()
         .filter(it -> nanos - it.getValue().nanos() < FRESH.toNanos())
         .forEach(it -> fresh.put(it.getKey(), it.getValue().report()));
@@ -102,9 +102,9 @@ final class ClusterFigures {
    */
   synchronized Now next(List<Node> nodes, Set<String> typeNames, long timeMillis, long nanos) {
     newest.values().removeIf(it -> nanos - it.nanos() > RecentFailures.KEPT.toNanos());
-    Map<String, Report> counted = fresh(nanos);
+    Map<String, DashboardReport> counted = fresh(nanos);
     nodes.stream().filter(node -> !node.reachable()).forEach(node -> counted.remove(node.name()));
-    Collection<Report> reports = counted.values();
+    Collection<DashboardReport> reports = counted.values();
 
     Map<String, TypeFigures> types = new TreeMap<>();
     typeNames.forEach(name -> types.put(name, TypeFigures.unused(name)));
@@ -120,22 +120,22 @@ final class ClusterFigures {
         List.copyOf(counted.keySet()),
         failures.add(point.failed(), nanos).atLeast(reported),
         List.copyOf(types.values()),
-        reports.stream().map(Report::deliveries).reduce(Deliveries.NONE, Deliveries::plus),
-        reports.stream().map(Report::projections).reduce(Workers.NONE, Workers::plus),
+        reports.stream().map(DashboardReport::deliveries).reduce(Deliveries.NONE, Deliveries::plus),
+        reports.stream().map(DashboardReport::projections).reduce(Workers.NONE, Workers::plus),
         jobs());
   }
 
   private Point point(
       List<Node> nodes,
-      Collection<Report> reports,
+      Collection<DashboardReport> reports,
       Collection<TypeFigures> types,
       long timeMillis) {
     Latencies times =
-        reports.stream().map(Report::latencies).reduce(Latencies.NONE, Latencies::plus);
+        reports.stream().map(DashboardReport::latencies).reduce(Latencies.NONE, Latencies::plus);
     Map<String, Long> lag = new TreeMap<>();
     if (nodes.size() > 1) {
       nodes.forEach(node -> lag.put(node.name(), 0L));
-      for (Report report : reports) {
+      for (DashboardReport report : reports) {
         report
             .lag()
             .forEach((node, entries) -> lag.computeIfPresent(node, (same, sum) -> sum + entries));

@@ -2,12 +2,12 @@ package io.troupe.management.internal.dashboard;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.troupe.management.internal.dashboard.Report.Asks;
-import io.troupe.management.internal.dashboard.Report.Deliveries;
-import io.troupe.management.internal.dashboard.Report.Failures;
-import io.troupe.management.internal.dashboard.Report.Latencies;
-import io.troupe.management.internal.dashboard.Report.TypeFigures;
-import io.troupe.management.internal.dashboard.Report.Workers;
+import io.troupe.management.internal.dashboard.DashboardReport.Asks;
+import io.troupe.management.internal.dashboard.DashboardReport.Deliveries;
+import io.troupe.management.internal.dashboard.DashboardReport.Failures;
+import io.troupe.management.internal.dashboard.DashboardReport.Latencies;
+import io.troupe.management.internal.dashboard.DashboardReport.TypeFigures;
+import io.troupe.management.internal.dashboard.DashboardReport.Workers;
 import io.troupe.management.internal.metrics.Metric;
 import io.troupe.management.internal.metrics.Sample;
 import io.troupe.sharding.spi.JobSummary;
@@ -40,7 +40,8 @@ final class NodeFigures {
     this.registry = registry;
   }
 
-  Report next(Sample sample, List<JobSummary> jobs, List<GoneNodes.Gone> gone, long nanos) {
+  DashboardReport next(
+      Sample sample, List<JobSummary> jobs, List<GoneNodes.Gone> gone, long nanos) {
     Totals totals = new Totals(registry, nanos);
     Totals last = recent.isEmpty() ? totals : recent.getLast();
     Totals oldest = recent.isEmpty() ? totals : recent.getFirst();
@@ -52,7 +53,7 @@ final class NodeFigures {
     sample.reading().lag().forEach((node, entries) -> lag.put(node.toString(), entries));
     lag.values().removeIf(entries -> entries == 0);
     Collection<Gauge> workers = registry.find(Metric.PROJECTION_FAILING.id()).gauges();
-    return new Report(
+    return new DashboardReport(
         run,
         asks(totals, last, nanos),
         new Latencies(

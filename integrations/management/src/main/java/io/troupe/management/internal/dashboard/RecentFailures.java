@@ -1,6 +1,6 @@
 package io.troupe.management.internal.dashboard;
 
-import io.troupe.management.internal.dashboard.Report.Failures;
+import io.troupe.management.internal.dashboard.DashboardReport.Failures;
 import java.time.Duration;
 import java.util.ArrayDeque;
 

@@ -18,13 +18,14 @@ final class ReportExchange {
 
   private final NodeNotes notes;
   private final ClusterFigures figures;
-  private @Nullable Report sent;
+  private @Nullable DashboardReport sent;
   private long sentNanos;
 
   ReportExchange(NodeNotes notes, ClusterFigures figures) {
     this.notes = notes;
     this.figures = figures;
-    Report.TOPIC.listen(notes, (node, it) -> figures.add(node.value(), it, System.nanoTime()));
+    DashboardReport.TOPIC.listen(
+        notes, (node, it) -> figures.add(node.value(), it, System.nanoTime()));
   }
 
   /** Returns the least time between two reports. Samples come a little over a second apart. */
@@ -39,7 +40,7 @@ final class ReportExchange {
   }
 
   /** A node that holds no shards is not in the ring, and is known by its own reports. */
-  void send(Sample sample, Report report, long nanos) {
+  void send(Sample sample, DashboardReport report, long nanos) {
     figures.add(sample.self().value(), report, nanos);
     List<NodeId> nodes = sample.nodes();
     if (sent != null && nanos - sentNanos < pause(nodes.size(), !report.equals(sent)).toNanos()) {
@@ -47,10 +48,10 @@ final class ReportExchange {
     }
     sent = report;
     sentNanos = nanos;
-    String text = Report.TOPIC.encode(report);
+    String text = DashboardReport.TOPIC.encode(report);
     Stream.concat(nodes.stream(), figures.fresh(nanos).keySet().stream().map(NodeId::new))
         .distinct()
         .filter(node -> !node.equals(sample.self()))
-        .forEach(node -> notes.send(node, Report.TOPIC.name(), text));
+        .forEach(node -> notes.send(node, DashboardReport.TOPIC.name(), text));
   }
 }

@@ -3,13 +3,13 @@ package io.troupe.management.internal.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.management.internal.dashboard.ClusterView.Node;
+import io.troupe.management.internal.dashboard.DashboardReport.Asks;
+import io.troupe.management.internal.dashboard.DashboardReport.Deliveries;
+import io.troupe.management.internal.dashboard.DashboardReport.Failures;
+import io.troupe.management.internal.dashboard.DashboardReport.Latencies;
+import io.troupe.management.internal.dashboard.DashboardReport.TypeFigures;
+import io.troupe.management.internal.dashboard.DashboardReport.Workers;
 import io.troupe.management.internal.dashboard.GoneNodes.Gone;
-import io.troupe.management.internal.dashboard.Report.Asks;
-import io.troupe.management.internal.dashboard.Report.Deliveries;
-import io.troupe.management.internal.dashboard.Report.Failures;
-import io.troupe.management.internal.dashboard.Report.Latencies;
-import io.troupe.management.internal.dashboard.Report.TypeFigures;
-import io.troupe.management.internal.dashboard.Report.Workers;
 import io.troupe.management.internal.routes.Topic;
 import io.troupe.sharding.spi.JobSummary;
 import java.nio.file.Path;
@@ -84,30 +84,33 @@ class ClusterFiguresTest {
 
   @Test
   void a_report_is_that_of_the_golden_file_and_may_have_further_fields_but_not_fewer() {
-    Report report = report(1, 10, 5, 3);
+    DashboardReport report = report(1, 10, 5, 3);
 
-    String text = Report.TOPIC.encode(report);
+    String text = DashboardReport.TOPIC.encode(report);
 
-    assertThat(Path.of("src/test/resources/golden", Report.TOPIC.name() + ".json"))
+    assertThat(Path.of("src/test/resources/golden", DashboardReport.TOPIC.name() + ".json"))
         .hasContent(text);
-    assertThat(Report.TOPIC.decode("{\"later\":1," + text.substring(1))).contains(report);
-    assertThat(Report.TOPIC.decode("{\"run\":1}")).isEmpty();
+    assertThat(DashboardReport.TOPIC.decode("{\"later\":1," + text.substring(1))).contains(report);
+    assertThat(DashboardReport.TOPIC.decode("{\"run\":1}")).isEmpty();
   }
 
   @Test
   void the_calls_in_a_report_keep_their_form_and_add_up_by_kind() {
     Topic<Deliveries> topic = new Topic<>("deliveries", Deliveries.class);
-    Deliveries one = new Deliveries(0, 0, 1, 5, List.of(new Report.Calls("mail", 2, 1, true)));
-    Deliveries other = new Deliveries(0, 0, 0, 0, List.of(new Report.Calls("mail", 3, 0, false)));
+    Deliveries one =
+        new Deliveries(0, 0, 1, 5, List.of(new DashboardReport.Calls("mail", 2, 1, true)));
+    Deliveries other =
+        new Deliveries(0, 0, 0, 0, List.of(new DashboardReport.Calls("mail", 3, 0, false)));
 
     assertThat(Path.of("src/test/resources/golden/figures-1-calls.json"))
         .hasContent(topic.encode(one));
     assertThat(topic.decode(topic.encode(one))).contains(one);
     assertThat(topic.decode("{\"sends\":1}")).isEmpty();
-    assertThat(other.plus(one).calls()).containsExactly(new Report.Calls("mail", 5, 1, true));
+    assertThat(other.plus(one).calls())
+        .containsExactly(new DashboardReport.Calls("mail", 5, 1, true));
   }
 
-  private void add(String node, Report report, long second) {
+  private void add(String node, DashboardReport report, long second) {
     figures.add(node, report, TimeUnit.SECONDS.toNanos(second));
   }
 
@@ -116,10 +119,10 @@ class ClusterFiguresTest {
     return figures.next(nodes, Set.of(), 0, TimeUnit.SECONDS.toNanos(second));
   }
 
-  private static Report report(long run, int asks, double millis, int timedOut) {
+  private static DashboardReport report(long run, int asks, double millis, int timedOut) {
     Failures failed = new Failures(timedOut, 0);
     Times times = new Times(List.of(new Times.Bucket(millis, 2 * millis, asks)));
-    return new Report(
+    return new DashboardReport(
         run,
         new Asks(asks, failed, failed),
         new Latencies(times, Times.NONE, Times.NONE),

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.backup.cut;
 
 import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
 import io.troupe.sharding.internal.proto.cut.CutCursor;

@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.backup.cut;
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.internal.settings.Section;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.StoreSettings;
 import java.time.Duration;
 
 /**

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.backup.cut;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.proto.cut.CutMessage;
 import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.cut.PagePiece;

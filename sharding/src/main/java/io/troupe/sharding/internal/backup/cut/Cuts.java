@@ -4,7 +4,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Reply;

@@ -182,7 +182,7 @@ public final class BackupWriter {
     progress.setNumber(checkpoints + 1).setManifest(manifest.clearOverlapFrom());
     EncryptedTarget.keyOf(target).ifPresent(progress::setKey);
     Checkpoint checkpoint = progress.build();
-    byte[] object = Envelope.wrap(checkpoint);
+    byte[] object = ObjectFraming.wrap(checkpoint);
     keptPieces = manifest.getPiecesCount();
     if (!create(Checkpoints.nameOf(checkpoint), object, object.length)) {
       throw new IOException(
@@ -209,7 +209,7 @@ public final class BackupWriter {
     Manifest complete = manifest.setMoment(moment).build();
     requireAllThatItNeeds(complete);
     stage = Stage.COMPLETING;
-    byte[] object = Envelope.wrap(complete);
+    byte[] object = ObjectFraming.wrap(complete);
     if (!create(attempt.backup().manifest(), object, object.length)) {
       stage = Stage.FAILED;
       throw overtaken();
@@ -353,11 +353,11 @@ public final class BackupWriter {
       if (bytes + size > PIECE_BYTES) {
         store(uploader);
       }
-      if (Envelope.OWN_BYTES + bytes + size > object.length) {
+      if (ObjectFraming.OWN_BYTES + bytes + size > object.length) {
         int room = Math.max(bytes + size, Math.min(2 * object.length, PIECE_BYTES));
-        object = Arrays.copyOf(object, Envelope.OWN_BYTES + room);
+        object = Arrays.copyOf(object, ObjectFraming.OWN_BYTES + room);
       }
-      CodedOutputStream.newInstance(object, Envelope.HEADER_BYTES + bytes, size)
+      CodedOutputStream.newInstance(object, ObjectFraming.HEADER_BYTES + bytes, size)
           .writeMessage(BackupRecords.RECORDS_FIELD_NUMBER, record);
       bytes += size;
       count++;
@@ -368,8 +368,8 @@ public final class BackupWriter {
       if (bytes == 0) {
         return;
       }
-      int checksum = Envelope.writeAround(object, bytes, Envelope.VERSION);
-      int length = Envelope.OWN_BYTES + bytes;
+      int checksum = ObjectFraming.writeAround(object, bytes, ObjectFraming.VERSION);
+      int length = ObjectFraming.OWN_BYTES + bytes;
       manifest.addPieces(
           Piece.newBuilder()
               .setBytes(length)

@@ -379,8 +379,9 @@ public final class Catalog {
     String name = Manifests.pieceName(manifest, index);
     byte[] object = read(name, in -> readPiece(name, in, piece.getBytes()));
     List<BackupRecord> records =
-        Envelope.open(name, object, BackupRecords.parser()).getRecordsList();
-    if (Envelope.checksum(object) != piece.getChecksum() || records.size() != piece.getRecords()) {
+        ObjectFraming.open(name, object, BackupRecords.parser()).getRecordsList();
+    if (ObjectFraming.checksum(object) != piece.getChecksum()
+        || records.size() != piece.getRecords()) {
       throw new UnreadableBackupException(name, "belongs to another backup");
     }
     for (BackupRecord record : records) {
@@ -408,7 +409,7 @@ public final class Catalog {
 
   Manifest manifest(BackupId id) throws IOException {
     String name = id.manifest();
-    Manifest manifest = Envelope.open(name, read(name, MAX_MANIFEST_BYTES), Manifest.parser());
+    Manifest manifest = ObjectFraming.open(name, read(name, MAX_MANIFEST_BYTES), Manifest.parser());
     if (!BackupId.of(manifest).equals(id)) {
       throw new UnreadableBackupException(
           name, "belongs to another backup, " + BackupId.of(manifest));

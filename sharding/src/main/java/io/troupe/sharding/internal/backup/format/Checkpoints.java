@@ -50,7 +50,7 @@ public final class Checkpoints {
   private static Optional<Checkpoint> read(Catalog catalog, String name) throws IOException {
     try {
       byte[] object = catalog.read(name, Catalog.MAX_MANIFEST_BYTES);
-      return Optional.of(Envelope.open(name, object, Checkpoint.parser()))
+      return Optional.of(ObjectFraming.open(name, object, Checkpoint.parser()))
           .filter(it -> nameOf(it).equals(name))
           .filter(it -> it.getShardsCount() == it.getCut().getGenerationsCount());
     } catch (UnreadableBackupException e) {

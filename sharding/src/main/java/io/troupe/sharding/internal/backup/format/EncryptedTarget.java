@@ -60,8 +60,8 @@ final class EncryptedTarget implements BackupTarget {
     }
     try (EnvelopeStream stored = new EnvelopeStream(name, object.get())) {
       int version = stored.readHeader();
-      if (version != Envelope.VERSION_OF_ENCRYPTION) {
-        Envelope.requireKnown(name, version);
+      if (version != ObjectFraming.VERSION_OF_ENCRYPTION) {
+        ObjectFraming.requireKnown(name, version);
         return Optional.empty();
       }
       return Optional.of(keyIdIn(name, stored.readNBytes(KEY_ID_BYTES)));
@@ -99,7 +99,7 @@ final class EncryptedTarget implements BackupTarget {
   private boolean create(String name, byte[] content, int length, Buffer buffer)
       throws IOException {
     buffer.reset();
-    buffer.writeBytes(new byte[Envelope.HEADER_BYTES]);
+    buffer.writeBytes(new byte[ObjectFraming.HEADER_BYTES]);
     buffer.writeBytes(ByteBuffer.allocate(KEY_ID_BYTES).putInt(keys.primaryId()).array());
     try (OutputStream out =
         keys.cipher().newEncryptingStream(buffer, associatedData(keys.primaryId(), name))) {
@@ -107,9 +107,11 @@ final class EncryptedTarget implements BackupTarget {
     } catch (GeneralSecurityException e) {
       throw new IOException("cannot encrypt " + name + ": " + e.getMessage(), e);
     }
-    buffer.writeBytes(new byte[Envelope.OWN_BYTES - Envelope.HEADER_BYTES]);
-    Envelope.writeAround(
-        buffer.array(), buffer.size() - Envelope.OWN_BYTES, Envelope.VERSION_OF_ENCRYPTION);
+    buffer.writeBytes(new byte[ObjectFraming.OWN_BYTES - ObjectFraming.HEADER_BYTES]);
+    ObjectFraming.writeAround(
+        buffer.array(),
+        buffer.size() - ObjectFraming.OWN_BYTES,
+        ObjectFraming.VERSION_OF_ENCRYPTION);
     return target.create(name, buffer.array(), buffer.size());
   }
 
@@ -127,7 +129,7 @@ final class EncryptedTarget implements BackupTarget {
   }
 
   private static Entry beforeEncryption(Entry stored) {
-    long bytes = KeyFile.plaintextBytes(stored.bytes() - Envelope.OWN_BYTES - KEY_ID_BYTES);
+    long bytes = KeyFile.plaintextBytes(stored.bytes() - ObjectFraming.OWN_BYTES - KEY_ID_BYTES);
     return new Entry(stored.name(), Math.max(0, bytes), stored.written());
   }
 
@@ -183,9 +185,9 @@ final class EncryptedTarget implements BackupTarget {
     private InputStream begin() throws IOException {
       int version = stored.readHeader();
       byte[] id = stored.readNBytes(KEY_ID_BYTES);
-      if (version != Envelope.VERSION_OF_ENCRYPTION) {
+      if (version != ObjectFraming.VERSION_OF_ENCRYPTION) {
         stored.requireIntact();
-        Envelope.requireKnown(name, version);
+        ObjectFraming.requireKnown(name, version);
         throw new UnreadableBackupException.NotEncrypted(name);
       }
       int keyId = keyIdIn(name, id);

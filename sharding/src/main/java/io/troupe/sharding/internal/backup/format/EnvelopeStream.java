@@ -8,8 +8,8 @@ import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of an {@link Envelope} as a stream, which is checked at its end. It repeats its first
- * failure, because Tink hides the failures of a stream that it reads. Not thread-safe.
+ * The content of an {@link ObjectFraming} as a stream, which is checked at its end. It repeats its
+ * first failure, because Tink hides the failures of a stream that it reads. Not thread-safe.
  */
 final class EnvelopeStream extends InputStream {
   private final String name;
@@ -25,13 +25,13 @@ final class EnvelopeStream extends InputStream {
 
   /** Returns the version. Call it once, before all else. */
   int readHeader() throws IOException {
-    byte[] header = object.readNBytes(Envelope.HEADER_BYTES);
-    Envelope.requireMagic(name, header);
-    if (header.length < Envelope.HEADER_BYTES) {
+    byte[] header = object.readNBytes(ObjectFraming.HEADER_BYTES);
+    ObjectFraming.requireMagic(name, header);
+    if (header.length < ObjectFraming.HEADER_BYTES) {
       throw truncated();
     }
-    contentLeft = Integer.toUnsignedLong(Envelope.lengthIn(header));
-    return Envelope.versionIn(header);
+    contentLeft = Integer.toUnsignedLong(ObjectFraming.lengthIn(header));
+    return ObjectFraming.versionIn(header);
   }
 
   /** Reads the rest. Fails if the target has failed, or the object was damaged by accident. */
@@ -74,7 +74,7 @@ final class EnvelopeStream extends InputStream {
       byte[] end = object.readNBytes(Integer.BYTES + 1);
       if (end.length < Integer.BYTES) {
         throw truncated();
-      } else if (end.length > Integer.BYTES || Envelope.checksum(end) != checksum) {
+      } else if (end.length > Integer.BYTES || ObjectFraming.checksum(end) != checksum) {
         throw new UnreadableBackupException(name, "is damaged: its checksum is wrong");
       }
     }

@@ -155,7 +155,7 @@ public final class NewestChain {
       Long size = sizes.get(name);
       if (size == null
           || (number < known.size()
-              && size != (long) Envelope.OWN_BYTES + known.get(number).getSerializedSize())) {
+              && size != (long) ObjectFraming.OWN_BYTES + known.get(number).getSerializedSize())) {
         throw lost(name);
       }
     }

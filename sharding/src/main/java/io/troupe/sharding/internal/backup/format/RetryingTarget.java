@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.backup.format;
 
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.InputStream;

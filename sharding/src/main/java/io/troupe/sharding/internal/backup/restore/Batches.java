@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.backup.restore;
 
-import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;

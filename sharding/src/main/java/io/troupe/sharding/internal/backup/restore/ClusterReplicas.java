@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.backup.restore;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.backup.cut.NoAnswer;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
 import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.ring.Placement;

@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.backup.restore;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;

@@ -4,7 +4,7 @@ import io.troupe.actors.Outcome;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.backup.cut.NoAnswer;
 import io.troupe.sharding.internal.backup.cut.NodeRequests;
-import io.troupe.sharding.internal.common.DiskRoom;
+import io.troupe.sharding.internal.base.DiskRoom;
 import io.troupe.sharding.internal.proto.cut.CutMessage;
 import io.troupe.sharding.internal.proto.cut.LoadPiece;
 import io.troupe.sharding.internal.proto.restore.ReplicaLoad;

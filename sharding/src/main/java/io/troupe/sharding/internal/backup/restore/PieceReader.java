@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.backup.restore;
 
-import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.backup.format.Catalog;
+import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import java.io.IOException;

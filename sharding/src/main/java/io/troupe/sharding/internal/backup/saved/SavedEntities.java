@@ -2,9 +2,9 @@ package io.troupe.sharding.internal.backup.saved;
 
 import io.troupe.persistence.ScratchFile;
 import io.troupe.sharding.internal.backup.restore.ChainReader;
-import io.troupe.sharding.internal.common.ScratchSpace;
-import io.troupe.sharding.internal.common.sort.DiskSorter;
-import io.troupe.sharding.internal.common.sort.SampleOrder;
+import io.troupe.sharding.internal.base.ScratchSpace;
+import io.troupe.sharding.internal.base.sort.DiskSorter;
+import io.troupe.sharding.internal.base.sort.SampleOrder;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import java.io.Closeable;
 import java.io.IOException;

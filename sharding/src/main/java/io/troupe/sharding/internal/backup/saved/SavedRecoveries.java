@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.backup.saved;
 
-import io.troupe.sharding.internal.pekko.TrialRecovery;
-import io.troupe.sharding.internal.pekko.TrialRecovery.Recovered;
+import io.troupe.sharding.internal.base.pekko.TrialRecovery;
+import io.troupe.sharding.internal.base.pekko.TrialRecovery.Recovered;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

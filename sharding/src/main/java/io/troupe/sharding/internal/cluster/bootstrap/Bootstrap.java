@@ -98,11 +98,11 @@ final class Bootstrap {
   private boolean hasAskedToFound;
   private boolean hasBegunRing;
 
-  Bootstrap(BootstrapSettings settings, Strangers strangers, Actions actions) {
+  Bootstrap(BootstrapSettings settings, ForeignNodeFilter foreignNodes, Actions actions) {
     this.actions = actions;
-    this.join = new ClusterJoin(settings, strangers, actions);
-    this.check = new FoundingCheck(settings, strangers, actions);
-    this.identity = new StoreIdentity(settings.hasNetwork(), strangers, actions);
+    this.join = new ClusterJoin(settings, foreignNodes, actions);
+    this.check = new FoundingCheck(settings, foreignNodes, actions);
+    this.identity = new StoreIdentity(settings.hasNetwork(), foreignNodes, actions);
   }
 
   State state() {

@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Has a node join the Pekko Cluster of its peers, whether they are seed nodes or not. It takes the
  * decision to form a cluster over from Pekko's first seed node and from Cluster Bootstrap, and
- * leaves it to {@link Forming}. With seed nodes, a first start that needs no command is left to
- * Pekko. The cluster of a node that is {@linkplain Strangers turned away} counts as none. Belongs
- * to {@link Bootstrap}.
+ * leaves it to {@link ClusterFormation}. With seed nodes, a first start that needs no command is
+ * left to Pekko. The cluster of a node that is {@linkplain ForeignNodeFilter turned away} counts as
+ * none. Belongs to {@link Bootstrap}.
  */
 final class ClusterJoin {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterJoin.class);
@@ -29,10 +29,10 @@ final class ClusterJoin {
   static final Duration ROUND = Duration.ofMillis(250);
 
   private final BootstrapSettings settings;
-  private final Strangers strangers;
+  private final ForeignNodeFilter foreignNodes;
   private final Actions actions;
   private final long roundsToWait;
-  private final Forming forming;
+  private final ClusterFormation forming;
 
   /** The members that lack the mark of a possible stranger. Others are joined only as peers. */
   private final Set<String> unmarked = new HashSet<>();
@@ -42,12 +42,12 @@ final class ClusterJoin {
   private boolean isUnderWay;
   private boolean hasHandedBack;
 
-  ClusterJoin(BootstrapSettings settings, Strangers strangers, Actions actions) {
+  ClusterJoin(BootstrapSettings settings, ForeignNodeFilter foreignNodes, Actions actions) {
     this.settings = settings;
-    this.strangers = strangers;
+    this.foreignNodes = foreignNodes;
     this.actions = actions;
     this.roundsToWait = settings.timeToWait().dividedBy(ROUND);
-    this.forming = new Forming(settings.address(), roundsToWait);
+    this.forming = new ClusterFormation(settings.address(), roundsToWait);
     this.isUnderWay = settings.hasCluster();
   }
 
@@ -57,7 +57,7 @@ final class ClusterJoin {
 
   /** Called when Pekko Cluster has started, and then in each round that this is under way. */
   void onRound(Facts facts) {
-    Optional<Forming.Nodes> known = knownNodes(facts);
+    Optional<ClusterFormation.Nodes> known = knownNodes(facts);
     if (settings.isFirstSeed() && settings.otherSeeds().isEmpty()) {
       if (known.filter(it -> it.voters().size() > 1).isPresent()) {
         LOG.warn(
@@ -73,12 +73,12 @@ final class ClusterJoin {
   }
 
   /** Returns the nodes whose answers matter; empty while joining is left to Pekko. */
-  private Optional<Forming.Nodes> knownNodes(Facts facts) {
-    Forming.Listed listed =
+  private Optional<ClusterFormation.Nodes> knownNodes(Facts facts) {
+    ClusterFormation.Listed listed =
         facts
             .pekko()
             .contactPoints()
-            .orElse(new Forming.Listed(Set.copyOf(settings.otherSeeds()), true));
+            .orElse(new ClusterFormation.Listed(Set.copyOf(settings.otherSeeds()), true));
     Collection<NodeId> nodes = settings.founders();
     List<NodeId> voters = List.of();
     if (facts.store().hasTable() && facts.node().filter(it -> !it.self().holds()).isEmpty()) {
@@ -89,7 +89,8 @@ final class ClusterJoin {
     } else if (facts.pekko().contactPoints().isEmpty() && !settings.mayHaveLostDisk(facts.now())) {
       return Optional.empty();
     }
-    return Optional.of(new Forming.Nodes(settings.self(), nodes, voters, facts.peers(), listed));
+    return Optional.of(
+        new ClusterFormation.Nodes(settings.self(), nodes, voters, facts.peers(), listed));
   }
 
   /** The store cannot be read. Its start says why, and may wait for this node to be a member. */
@@ -101,7 +102,7 @@ final class ClusterJoin {
     }
   }
 
-  private void joinOrForm(Facts facts, Forming.Nodes known) {
+  private void joinOrForm(Facts facts, ClusterFormation.Nodes known) {
     round = forming.nextRound();
     // In untrusted mode, a question that has come too early may never reach its actor again.
     boolean holdsSeeds = facts.pekko().holdsSeedNodes();
@@ -136,7 +137,7 @@ final class ClusterJoin {
   }
 
   void onMembership(Facts facts, String address, long asked, Membership membership) {
-    boolean isStranger = !facts.peers().containsValue(address) && strangers.isAt(address);
+    boolean isStranger = !facts.peers().containsValue(address) && foreignNodes.isAt(address);
     boolean isMember = membership == Membership.MEMBER;
     forming.onAnswer(address, asked, isMember && isStranger ? Membership.OUTSIDE : membership);
     if (isUnderWay && isMember) {
@@ -164,8 +165,8 @@ final class ClusterJoin {
    * gateway starts late, only a restore makes the join wait for it.
    */
   private Optional<Mark> markOfStrangers() {
-    Mark mark = settings.startsLate() && !strangers.isRestored() ? Mark.RESTORED : Mark.FOUNDED;
-    return Optional.of(mark).filter(any -> strangers.isRestored() || strangers.hasStore());
+    Mark mark = settings.startsLate() && !foreignNodes.isRestored() ? Mark.RESTORED : Mark.FOUNDED;
+    return Optional.of(mark).filter(any -> foreignNodes.isRestored() || foreignNodes.hasStore());
   }
 
   /** A member that may be a stranger is not joined, but keeps this node from forming a cluster. */
@@ -179,7 +180,7 @@ final class ClusterJoin {
    * Returns whether it is for this node to form a cluster while nodes are silent. A seed node must
    * be in that cluster, so that nodes which know only the seed nodes find it.
    */
-  private boolean leads(Facts facts, Forming.Nodes known) {
+  private boolean leads(Facts facts, ClusterFormation.Nodes known) {
     List<String> seeds = settings.seeds();
     boolean leadsRing = facts.node().filter(Facts.Node::leadsRing).isPresent();
     if (!mayAnyNodeForm(facts)) {
@@ -198,12 +199,12 @@ final class ClusterJoin {
         : settings.seeds().size() > 1;
   }
 
-  private boolean mayHelpToForm(Facts facts, Forming.Nodes known) {
+  private boolean mayHelpToForm(Facts facts, ClusterFormation.Nodes known) {
     return mayAnyNodeForm(facts) && known.nodes().contains(known.self());
   }
 
   /** Nodes that are no seed nodes do not know each other, and may need to for an election. */
-  private void introduce(Forming.Nodes known) {
+  private void introduce(ClusterFormation.Nodes known) {
     if (settings.seeds().contains(settings.address())) {
       List<String> heard = heard(known);
       heard.stream()
@@ -212,7 +213,7 @@ final class ClusterJoin {
     }
   }
 
-  private static List<String> heard(Forming.Nodes known) {
+  private static List<String> heard(ClusterFormation.Nodes known) {
     return known.nodes().stream().map(known.peers()::get).filter(Objects::nonNull).toList();
   }
 

@@ -65,7 +65,7 @@ record Facts(Instant now, RingState store, Optional<Node> node, Gateway gateway,
   record Pekko(
       boolean isOutside,
       List<String> members,
-      Optional<Forming.Listed> contactPoints,
+      Optional<ClusterFormation.Listed> contactPoints,
       boolean holdsSeedNodes) {}
 
   /** Returns the node. Call it only once the store has started. */

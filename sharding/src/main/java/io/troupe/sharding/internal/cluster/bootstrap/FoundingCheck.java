@@ -42,7 +42,7 @@ final class FoundingCheck {
   private record Answer(boolean hasStore, long tick) {}
 
   private final BootstrapSettings settings;
-  private final Strangers strangers;
+  private final ForeignNodeFilter foreignNodes;
   private final Actions actions;
   private final Map<String, Answer> answers = new TreeMap<>();
   private final Map<NodeId, BeginAnswer> ofFounders = new TreeMap<>();
@@ -53,9 +53,9 @@ final class FoundingCheck {
   private long tick = 1;
   private long oldestTick = 1;
 
-  FoundingCheck(BootstrapSettings settings, Strangers strangers, Actions actions) {
+  FoundingCheck(BootstrapSettings settings, ForeignNodeFilter foreignNodes, Actions actions) {
     this.settings = settings;
-    this.strangers = strangers;
+    this.foreignNodes = foreignNodes;
     this.actions = actions;
   }
 
@@ -134,7 +134,7 @@ final class FoundingCheck {
     boolean isRestore = ring.rule().awaitsRestore();
     Predicate<String> isOther = Predicate.not(facts.gateway().ofFounders()::contains);
     // The store that a restore replaces is no objection.
-    Predicate<String> matters = isOther.and(address -> !isRestore || !strangers.isAt(address));
+    Predicate<String> matters = isOther.and(address -> !isRestore || !foreignNodes.isAt(address));
     List<String> met = met(facts).filter(matters).toList();
     List<String> unheard =
         settings.listed().stream()
@@ -196,7 +196,7 @@ final class FoundingCheck {
             : "If it is of another deployment, start this node at another address. If this node has"
                 + " lost its disk, "
                 + SecondStore.REMEDY;
-    return strangers.deferred().stream()
+    return foreignNodes.deferred().stream()
         .findFirst()
         .map(address ->
             "the node at %s has a store already, and looks for a node at this address. %s"
@@ -207,7 +207,8 @@ final class FoundingCheck {
   private Optional<Objection> ofOtherNodes(Facts facts, BeginCommand command) {
     boolean isRestore = command.isForRestore();
     List<String> met = met(facts).toList();
-    Optional<Forming.Listed> discovered = facts.pekko().contactPoints().filter(any -> !isRestore);
+    Optional<ClusterFormation.Listed> discovered =
+        facts.pekko().contactPoints().filter(any -> !isRestore);
     List<String> unheard =
         Stream.concat(
                 settings.listed().stream(),

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Mark;
 import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Membership;
 import io.troupe.sharding.internal.cluster.health.Notes;
@@ -12,7 +13,6 @@ import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.cluster.ring.RingEvent;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
-import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.ring.Finding;
@@ -55,7 +55,7 @@ public final class LocalBootstrap implements Extension {
 
   private final PekkoAccess pekko;
   private final BootstrapSettings settings;
-  private final Strangers strangers;
+  private final ForeignNodeFilter foreignNodes;
   private final NodeActions actions;
   private final ActorRef actor;
 
@@ -63,7 +63,7 @@ public final class LocalBootstrap implements Extension {
   private volatile RingState stored;
 
   private volatile RingEvent.@Nullable Status ring;
-  private volatile Forming.@Nullable Listed contactPoints;
+  private volatile ClusterFormation.@Nullable Listed contactPoints;
   private volatile boolean holdsSeedNodes;
   private volatile List<String> waitsFor = List.of();
   private volatile Bootstrap.State state = Bootstrap.State.STARTING;
@@ -83,14 +83,15 @@ public final class LocalBootstrap implements Extension {
     this.stored =
         lenient(() -> fileOf(config, pekko.address()).read())
             .orElse(RingState.getDefaultInstance());
-    this.strangers = Strangers.of(settings, Instant.now(), () -> pekko.show(Mark.RESTORED));
+    this.foreignNodes =
+        ForeignNodeFilter.of(settings, Instant.now(), () -> pekko.show(Mark.RESTORED));
     // A restored store must show its mark before this node is a member.
-    strangers.onState(stored);
-    if (strangers.isRestored()) {
+    foreignNodes.onState(stored);
+    if (foreignNodes.isRestored()) {
       pekko.show(Mark.RESTORED);
     }
-    this.actions = new NodeActions(system, pekko, strangers, this::tell);
-    Bootstrap machine = new Bootstrap(settings, strangers, actions);
+    this.actions = new NodeActions(system, pekko, foreignNodes, this::tell);
+    Bootstrap machine = new Bootstrap(settings, foreignNodes, actions);
     this.actor =
         system.systemActorOf(
             BootstrapActor.props(machine, this::facts, this::afterStep), "troupe-bootstrap");
@@ -152,7 +153,7 @@ public final class LocalBootstrap implements Extension {
    */
   public void setContactPoints(Collection<Address> others, boolean isComplete) {
     Set<String> addresses = others.stream().map(Address::toString).collect(Collectors.toSet());
-    contactPoints = new Forming.Listed(addresses, isComplete);
+    contactPoints = new ClusterFormation.Listed(addresses, isComplete);
     addresses.forEach(actions::lookFor);
   }
 
@@ -165,9 +166,9 @@ public final class LocalBootstrap implements Extension {
     if (stored.hasFounding()) {
       pekko.show(Mark.FOUNDED);
     }
-    strangers.connect(
+    foreignNodes.connect(
         host::isReachable, host.surroundings()::nanoTime, host.surroundings()::currentTimeMillis);
-    host.filterPeers(strangers);
+    host.filterPeers(foreignNodes);
     actions.setHost(host, startStore);
   }
 
@@ -184,7 +185,7 @@ public final class LocalBootstrap implements Extension {
       IntFunction<Optional<CompletionStage<LoadStatus>>> statusOfShard) {
     stored = client.storedState();
     actions.setStore(new NodeActions.Store(client, run, notes, statusOfShard));
-    strangers.onEvidence(
+    foreignNodes.onEvidence(
         (by, store) -> tell((it, now) -> it.identity().onEvidence(now, by, store)));
     notes.listen(
         NodeActions.TOPIC,
@@ -251,8 +252,8 @@ public final class LocalBootstrap implements Extension {
     state = machine.state();
   }
 
-  public Strangers strangers() {
-    return strangers;
+  public ForeignNodeFilter foreignNodes() {
+    return foreignNodes;
   }
 
   /** Returns what this node waits for, and what an operator can do; nothing if it does not wait. */
@@ -266,7 +267,7 @@ public final class LocalBootstrap implements Extension {
         waitsFor.stream()
             .filter(any -> state == Bootstrap.State.JOINING_CLUSTER)
             .map(reason -> FindingCode.CLUSTER_NOT_JOINED.of(reason, ""));
-    return Stream.concat(strangers.problems().stream(), outside).toList();
+    return Stream.concat(foreignNodes.problems().stream(), outside).toList();
   }
 
   /** Returns whether this node ends because it has founded a second store. */

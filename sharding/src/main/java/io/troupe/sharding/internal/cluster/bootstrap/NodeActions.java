@@ -43,7 +43,7 @@ final class NodeActions implements Actions {
 
   private final ActorSystem system;
   private final PekkoAccess pekko;
-  private final Strangers strangers;
+  private final ForeignNodeFilter foreignNodes;
   private final Consumer<BiConsumer<Bootstrap, Facts>> inputs;
   private final AtomicReference<Runnable> start = new AtomicReference<>(() -> {});
   private volatile @Nullable ReplicaHost host;
@@ -53,11 +53,11 @@ final class NodeActions implements Actions {
   NodeActions(
       ActorSystem system,
       PekkoAccess pekko,
-      Strangers strangers,
+      ForeignNodeFilter foreignNodes,
       Consumer<BiConsumer<Bootstrap, Facts>> inputs) {
     this.system = system;
     this.pekko = pekko;
-    this.strangers = strangers;
+    this.foreignNodes = foreignNodes;
     this.inputs = inputs;
   }
 
@@ -164,7 +164,7 @@ final class NodeActions implements Actions {
   public void turnAway(NodeId peer, KnownStore other) {
     running()
         .flatMap(node -> node.linkTo(peer))
-        .ifPresent(link -> strangers.onAnswer(peer, link.address(), link.incarnation(), other));
+        .ifPresent(link -> foreignNodes.onAnswer(peer, link.address(), link.incarnation(), other));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
-import io.troupe.sharding.internal.common.RemoteActors;
-import io.troupe.sharding.internal.pekko.MemberProbe;
+import io.troupe.sharding.internal.base.RemoteActors;
+import io.troupe.sharding.internal.base.pekko.MemberProbe;
 import io.troupe.sharding.internal.proto.downing.Introduction;
 import java.io.IOException;
 import java.util.Collection;

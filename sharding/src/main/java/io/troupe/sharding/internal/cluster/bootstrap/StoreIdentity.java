@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.base.Majority;
 import io.troupe.sharding.internal.cluster.ring.KnownStore;
 import io.troupe.sharding.internal.cluster.ring.RingRecords;
-import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
@@ -32,7 +32,7 @@ final class StoreIdentity {
   private final Map<NodeId, KnownStore> ofPeers = new HashMap<>();
 
   private final boolean hasNetwork;
-  private final Strangers strangers;
+  private final ForeignNodeFilter foreignNodes;
   private final Actions actions;
   private int nextShard;
 
@@ -42,9 +42,9 @@ final class StoreIdentity {
   private boolean hasLogged;
   private boolean isWrong;
 
-  StoreIdentity(boolean hasNetwork, Strangers strangers, Actions actions) {
+  StoreIdentity(boolean hasNetwork, ForeignNodeFilter foreignNodes, Actions actions) {
     this.hasNetwork = hasNetwork;
-    this.strangers = strangers;
+    this.foreignNodes = foreignNodes;
     this.actions = actions;
   }
 
@@ -53,18 +53,18 @@ final class StoreIdentity {
     return isWrong;
   }
 
-  /** Strangers get no question, but their evidence counts as long as they run. */
+  /** ForeignNodeFilter get no question, but their evidence counts as long as they run. */
   void onTick(Facts facts) {
     RingState own = facts.store();
     if (!own.hasTable()) {
       return;
     }
     Set<NodeId> heard = new HashSet<>(facts.peers().keySet());
-    heard.addAll(strangers.nodes());
-    toAsk(facts.self(), own, heard, strangers.isRestored()).forEach(actions::askForStore);
+    heard.addAll(foreignNodes.nodes());
+    toAsk(facts.self(), own, heard, foreignNodes.isRestored()).forEach(actions::askForStore);
     if (!facts.started().isCurrent() || own.getIsRestored()) {
       return;
-    } else if (strangers.wasRestored()) {
+    } else if (foreignNodes.wasRestored()) {
       // With the record in the ring file, a node knows of the restore before it meets a peer.
       actions.write(RingCommand.newBuilder().setRestored(true).build());
     } else if (hasNetwork) {
@@ -74,7 +74,7 @@ final class StoreIdentity {
 
   /** Shards know of a restore also if the ring group has no record of it. One answer is enough. */
   private void askForOrigin(RingState own) {
-    if (!hasNoBackup && !strangers.wasRestored()) {
+    if (!hasNoBackup && !foreignNodes.wasRestored()) {
       actions.askShard(nextShard);
       nextShard = (nextShard + 1) % own.getFounding().getShards();
     }
@@ -82,21 +82,21 @@ final class StoreIdentity {
 
   void onShard(LoadStatus status) {
     switch (status.getStage()) {
-      case RESTORED -> strangers.noteRestored();
+      case RESTORED -> foreignNodes.noteRestored();
       case IN_USE -> hasNoBackup = true;
-      case EMPTY -> hasNoBackup = !strangers.awaitsRestore();
+      case EMPTY -> hasNoBackup = !foreignNodes.awaitsRestore();
       case LOADING, UNRECOGNIZED -> {}
     }
   }
 
   /** Returns whether the store is known to have begun empty, as a second store has. */
   boolean hasBegunEmpty() {
-    return hasNoBackup && !strangers.isRestored();
+    return hasNoBackup && !foreignNodes.isRestored();
   }
 
   /** Takes the answer of a peer that was asked for its store. */
   void onAnswer(Facts facts, NodeId peer, KnownStore other) {
-    if (checks(facts.self(), facts.store(), strangers.isRestored()).test(peer)) {
+    if (checks(facts.self(), facts.store(), foreignNodes.isRestored()).test(peer)) {
       if (other.foundedMillis() != facts.store().getFoundedMillis()) {
         actions.turnAway(peer, other);
       }
@@ -105,8 +105,8 @@ final class StoreIdentity {
   }
 
   /** The evidence comes again and again, so it can wait for the store's origin to be known. */
-  void onEvidence(Facts facts, NodeId witness, KnownStore other) {
-    if (isWrong || !isSecondStore(facts.self(), facts.store(), witness, other)) {
+  void onEvidence(Facts facts, NodeId staleDisks, KnownStore other) {
+    if (isWrong || !isSecondStore(facts.self(), facts.store(), staleDisks, other)) {
       return;
     } else if (hasBegunEmpty()) {
       isWrong = true;
@@ -186,7 +186,7 @@ final class StoreIdentity {
     boolean stops =
         !isWrong
             && !facts.started().isCurrent()
-            && !strangers.isRestored()
+            && !foreignNodes.isRestored()
             && Majority.of(RingRecords.voters(own), RingRecords.voters(other)::contains);
     if (stops || !hasLogged) {
       LOG.error(

@@ -70,7 +70,7 @@ public final class Downing {
    * @param report for the others. One that lacks a quorum is only for the nodes that this one hears
    */
   public record Decision(
-      Map<Member, String> down, Optional<Ending> downSelf, Optional<Report> report) {}
+      Map<Member, String> down, Optional<Ending> downSelf, Optional<PeerReport> report) {}
 
   private final int downAfterRounds;
   private final Self self;
@@ -84,7 +84,7 @@ public final class Downing {
 
   private final Map<Long, Long> lastReachable = new HashMap<>();
   private final Map<NodeId, Long> lastHeard = new HashMap<>();
-  private final Map<NodeId, Report> reports = new HashMap<>();
+  private final Map<NodeId, PeerReport> reports = new HashMap<>();
   private final Map<NodeId, Long> lastReported = new HashMap<>();
   private boolean hasHadReport;
   private long lastReport;
@@ -99,7 +99,7 @@ public final class Downing {
   }
 
   /** Takes the {@link Decision#report} of another node. */
-  public void onReport(NodeId from, Report report) {
+  public void onReport(NodeId from, PeerReport report) {
     if (report.excluded().contains(self.uid())) {
       onQuarantinedBy(report.uid());
     }
@@ -169,7 +169,7 @@ public final class Downing {
     if (!mayReport || lacksReport || !doesCountItself(store)) {
       countAnew();
     }
-    Report own = report(store, members, lowestMember, /* lacksQuorum= */ !mayReport);
+    PeerReport own = report(store, members, lowestMember, /* lacksQuorum= */ !mayReport);
     if (mayReport) {
       onReport(store.self(), own);
     }
@@ -177,7 +177,7 @@ public final class Downing {
     for (Member member : mayDown(members, store)) {
       reasonToDown(member, members, store).ifPresent(why -> down.put(member, why));
     }
-    Map<NodeId, Report> all = new HashMap<>(reports);
+    Map<NodeId, PeerReport> all = new HashMap<>(reports);
     if (mayReport) {
       all.put(store.self(), own);
     }
@@ -202,7 +202,7 @@ public final class Downing {
 
   /** A quarantine with a member that is being downed ends without a restart. */
   private Situation situation(
-      StoreView store, List<Member> members, Set<Member> downed, Map<NodeId, Report> all) {
+      StoreView store, List<Member> members, Set<Member> downed, Map<NodeId, PeerReport> all) {
     Set<Long> partners = quarantines.partners(uids(members));
     Set<Long> answering = uids(members.stream().filter(Member::isAnswering).toList());
     answering.removeAll(partners);
@@ -226,7 +226,7 @@ public final class Downing {
       return Set.of();
     }
     Set<Long> reporting = uids(members);
-    reporting.retainAll(reports.values().stream().map(Report::uid).toList());
+    reporting.retainAll(reports.values().stream().map(PeerReport::uid).toList());
     return nodes(reporting);
   }
 
@@ -275,7 +275,7 @@ public final class Downing {
     lastWithoutQuorum = round;
   }
 
-  private Report report(
+  private PeerReport report(
       StoreView store, List<Member> members, long lowestMember, boolean lacksQuorum) {
     Set<NodeId> silent = silentNodes(this::isLongAgoWithQuorum);
     Set<NodeId> quarantinedBy = nodes(quarantines.accusers(uids(members)));
@@ -287,7 +287,7 @@ public final class Downing {
             .collect(Collectors.toSet());
     // Only an outsider can be a removed member.
     Set<Long> excluded = outsiders.isEmpty() ? quarantines.own(uids(members)) : quarantines.own();
-    return new Report(
+    return new PeerReport(
         silent, quarantinedBy, lowestMember, self.uid(), outsiders, excluded, lacksQuorum);
   }
 
@@ -364,7 +364,7 @@ public final class Downing {
   }
 
   private boolean hasReported(NodeId from, NodeId silent) {
-    Report report = reports.get(from);
+    PeerReport report = reports.get(from);
     return report != null && report.silent().contains(silent);
   }
 

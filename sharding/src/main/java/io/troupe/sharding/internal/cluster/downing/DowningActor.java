@@ -1,11 +1,11 @@
 package io.troupe.sharding.internal.cluster.downing;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.base.RemoteActors;
+import io.troupe.sharding.internal.base.pekko.Singletons;
+import io.troupe.sharding.internal.base.pekko.UnreachableMembers;
+import io.troupe.sharding.internal.cluster.bootstrap.ForeignNodeFilter;
 import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
-import io.troupe.sharding.internal.cluster.bootstrap.Strangers;
-import io.troupe.sharding.internal.common.RemoteActors;
-import io.troupe.sharding.internal.pekko.Singletons;
-import io.troupe.sharding.internal.pekko.UnreachableMembers;
 import io.troupe.sharding.internal.proto.downing.SilenceReport;
 import java.io.IOException;
 import java.time.Duration;
@@ -153,7 +153,7 @@ public final class DowningActor extends AbstractActorWithTimers {
    * silent one is removed. Members without a store learn from the voters that they are not cut off.
    * Artery also reaches a peer that has not started the store, so it gets each report.
    */
-  private void send(Report report, StoreView view, List<Downing.Member> members) {
+  private void send(PeerReport report, StoreView view, List<Downing.Member> members) {
     byte[] bytes = encode(view.self(), report);
     Downing.beyondArtery(view, members).forEach(node -> store.tell(node, bytes));
     if (report.lacksQuorum()) {
@@ -168,7 +168,7 @@ public final class DowningActor extends AbstractActorWithTimers {
         to -> RemoteActors.tell(getContext().getSystem(), to + path, bytes, getSelf()));
   }
 
-  static byte[] encode(NodeId from, Report report) {
+  static byte[] encode(NodeId from, PeerReport report) {
     return SilenceReport.newBuilder()
         .setNode(from.value())
         .addAllSilent(names(report.silent()))
@@ -182,8 +182,8 @@ public final class DowningActor extends AbstractActorWithTimers {
         .toByteArray();
   }
 
-  static Report decode(SilenceReport report) {
-    return new Report(
+  static PeerReport decode(SilenceReport report) {
+    return new PeerReport(
         nodes(report.getSilentList()),
         nodes(report.getQuarantinedByList()),
         report.getLowestMember(),
@@ -202,8 +202,8 @@ public final class DowningActor extends AbstractActorWithTimers {
   }
 
   private void onReport(byte[] bytes) {
-    Strangers strangers = LocalBootstrap.get(getContext().getSystem()).strangers();
-    if (strangers.ignores(getSender().path().address().toString())) {
+    ForeignNodeFilter foreignNodes = LocalBootstrap.get(getContext().getSystem()).foreignNodes();
+    if (foreignNodes.ignores(getSender().path().address().toString())) {
       return;
     }
     try {

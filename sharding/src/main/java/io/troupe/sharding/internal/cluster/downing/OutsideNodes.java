@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.cluster.downing;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.pekko.UnreachableMembers;
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.pekko.UnreachableMembers;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.HashMap;

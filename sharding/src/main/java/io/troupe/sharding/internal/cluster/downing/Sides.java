@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * Two nodes are apart if one has quarantined the other, or does not have it as a member. A node
  * that has joined no cluster can join either side. The same reports give the same choice. Pure.
  */
-record Sides(StoreView store, Map<NodeId, Report> reports) {
+record Sides(StoreView store, Map<NodeId, PeerReport> reports) {
   /** Returns the reporting nodes that are apart from a node. */
   Set<NodeId> apartFrom(NodeId node) {
     return reports.keySet().stream()
@@ -57,8 +57,8 @@ record Sides(StoreView store, Map<NodeId, Report> reports) {
   }
 
   private boolean excludes(NodeId by, NodeId node) {
-    Report one = reports.get(by);
-    Report other = reports.get(node);
+    PeerReport one = reports.get(by);
+    PeerReport other = reports.get(node);
     if (one == null || other == null || one.lowestMember() == 0 || other.lowestMember() == 0) {
       return false;
     }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 record Situation(
     Downing.Self self,
     StoreView store,
-    Map<NodeId, Report> reports,
+    Map<NodeId, PeerReport> reports,
     Set<NodeId> answering,
     Set<NodeId> partners,
     boolean isInQuarantine,

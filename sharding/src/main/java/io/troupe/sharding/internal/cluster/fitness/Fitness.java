@@ -15,16 +15,16 @@ import java.util.Map;
  * @param own the handicap of this node that has lasted
  * @param ofUnheard the standing of the nodes that are not among {@code others}
  */
-public record Fitness(Handicap own, Map<NodeId, Standing> others, Standing ofUnheard) {
+public record Fitness(Handicap own, Map<NodeId, FitnessVerdict> others, FitnessVerdict ofUnheard) {
   /** All nodes count as fit, as they must while some cannot say otherwise. */
-  public static final Fitness ALL_FIT = new Fitness(Handicap.NONE, Map.of(), Standing.FIT);
+  public static final Fitness ALL_FIT = new Fitness(Handicap.NONE, Map.of(), FitnessVerdict.FIT);
 
-  private static final Comparator<Standing> BEST_FIRST =
-      Comparator.comparing(Standing::handicap).thenComparing(Standing::isOnProbation);
+  private static final Comparator<FitnessVerdict> BEST_FIRST =
+      Comparator.comparing(FitnessVerdict::handicap).thenComparing(FitnessVerdict::isOnProbation);
 
   /** Returns whether another node may be given leaders that could as well stay where they are. */
   public boolean isFit(NodeId node) {
-    return of(node).equals(Standing.FIT);
+    return of(node).equals(FitnessVerdict.FIT);
   }
 
   /** Returns whether this node should give its leaders to another node. */
@@ -34,11 +34,11 @@ public record Fitness(Handicap own, Map<NodeId, Standing> others, Standing ofUnh
 
   /** Returns the best of some other nodes, in their order. */
   public List<NodeId> fittest(List<NodeId> nodes) {
-    Standing best = nodes.stream().map(this::of).min(BEST_FIRST).orElse(ofUnheard);
+    FitnessVerdict best = nodes.stream().map(this::of).min(BEST_FIRST).orElse(ofUnheard);
     return nodes.stream().filter(node -> of(node).equals(best)).toList();
   }
 
-  private Standing of(NodeId node) {
+  private FitnessVerdict of(NodeId node) {
     return others.getOrDefault(node, ofUnheard);
   }
 }

@@ -2,9 +2,9 @@ package io.troupe.sharding.internal.cluster.fitness;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.base.SystemActors;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
 import io.troupe.sharding.internal.cluster.health.Notes;
-import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.HashSet;

@@ -18,7 +18,7 @@ record FitnessNote(
     boolean isQuestion,
     long askedNanos,
     long lateMillis,
-    Standing standing,
+    FitnessVerdict standing,
     Set<NodeId> reached) {
   static final String TOPIC = "fitness-1";
 
@@ -58,7 +58,7 @@ record FitnessNote(
               fields[0].equals("asks"),
               Long.parseLong(fields[1]),
               Long.parseLong(fields[2]),
-              new Standing(handicap, Boolean.parseBoolean(fields[5])),
+              new FitnessVerdict(handicap, Boolean.parseBoolean(fields[5])),
               Stream.of(fields[6].split(",", MAX_NODES))
                   .map(NodeId::new)
                   .collect(Collectors.toUnmodifiableSet())));

@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.cluster.fitness;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.Backoff;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.Backoff;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.List;
@@ -29,8 +29,8 @@ final class FitnessWatch {
   private final Probation probation =
       new Probation(
           new Backoff(Duration.ofSeconds(20), Duration.ofMinutes(5)), Duration.ofMinutes(10));
-  private final Steadiness steadiness = new Steadiness();
-  private Standing standing = Standing.UNKNOWN;
+  private final FlappingNodeDetector flapping = new FlappingNodeDetector();
+  private FitnessVerdict standing = FitnessVerdict.UNKNOWN;
   private Handicap lasting = Handicap.NONE;
   private Set<NodeId> reached = Set.of();
   private long changedNanos;
@@ -71,7 +71,7 @@ final class FitnessWatch {
     notes.keep(Set.copyOf(peers));
     missed.look(store, nowReached, nowNanos);
     lateness.look(delay, notes.all(), nowNanos);
-    steadiness.look(
+    flapping.look(
         store.stream().filter(node -> !node.equals(self)).toList(),
         peers.stream().collect(Collectors.toMap(node -> node, support)),
         nowNanos);
@@ -87,14 +87,15 @@ final class FitnessWatch {
         isDowned ? Handicap.DOWNED : new Handicap(missed.seeming(), lateness.seemsStarved());
     update(
         notes.all().isEmpty()
-            ? Standing.UNKNOWN
-            : new Standing(seeming, probation.lasts(nowNanos) || !steadiness.isSteady(nowNanos)),
+            ? FitnessVerdict.UNKNOWN
+            : new FitnessVerdict(
+                seeming, probation.lasts(nowNanos) || !flapping.isSteady(nowNanos)),
         nowReached,
         nowNanos);
     return peers.stream().filter(peer -> needsAnswerOf(peer, nowNanos)).toList();
   }
 
-  private void update(Standing nowStanding, Set<NodeId> nowReached, long nowNanos) {
+  private void update(FitnessVerdict nowStanding, Set<NodeId> nowReached, long nowNanos) {
     if (!nowStanding.equals(standing) || !nowReached.equals(reached)) {
       standing = nowStanding;
       reached = nowReached;
@@ -105,7 +106,10 @@ final class FitnessWatch {
   private boolean needsAnswerOf(NodeId peer, long nowNanos) {
     boolean isAllWell =
         !lateness.isLate()
-            && notes.of(peer).filter(note -> note.standing().equals(Standing.FIT)).isPresent();
+            && notes
+                .of(peer)
+                .filter(note -> note.standing().equals(FitnessVerdict.FIT))
+                .isPresent();
     return !notes.hasAnsweredSince(peer, changedNanos)
         || !notes.hasAnsweredSince(peer, nowNanos - (isAllWell ? OLD : FRESH).toNanos())
         || notes.of(peer).filter(missed::needsAnswerTo).isPresent();
@@ -138,7 +142,7 @@ final class FitnessWatch {
         lasting,
         notes.all().stream()
             .collect(Collectors.toUnmodifiableMap(FitnessNote::sender, FitnessNote::standing)),
-        Standing.UNKNOWN);
+        FitnessVerdict.UNKNOWN);
   }
 
   /** Returns the nodes for whose sake this node gives up its leaders. */

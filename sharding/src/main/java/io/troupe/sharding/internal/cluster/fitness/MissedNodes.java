@@ -49,12 +49,14 @@ final class MissedNodes {
     Map<NodeId, Miss> found = new HashMap<>();
     for (NodeId node : reachedByOthers) {
       boolean isOfStore = store.contains(node);
-      if (isReachedByHalf(node, isOfStore, witness -> true)) {
+      if (isReachedByHalf(node, isOfStore, staleDisks -> true)) {
         Miss miss = misses.getOrDefault(node, begin(node, nowNanos));
         boolean hasLasted =
             miss.hasLasted()
                 || isReachedByHalf(
-                    node, isOfStore, witness -> notes.hasAnsweredSince(witness, miss.dueNanos()));
+                    node,
+                    isOfStore,
+                    staleDisks -> notes.hasAnsweredSince(staleDisks, miss.dueNanos()));
         found.put(node, new Miss(miss.wasLost(), miss.dueNanos(), hasLasted));
       }
     }

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.cluster.fitness;
 
-import io.troupe.sharding.internal.common.Backoff;
+import io.troupe.sharding.internal.base.Backoff;
 import java.time.Duration;
 
 /**

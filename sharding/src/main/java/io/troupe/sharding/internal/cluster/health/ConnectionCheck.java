@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.cluster.health;
 import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.TlsPorts;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.security.cert.X509Certificate;
 import java.time.Duration;

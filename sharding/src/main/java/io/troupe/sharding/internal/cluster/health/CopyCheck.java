@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.spi.CopyProgress;
 import io.troupe.persistence.DiskSpace;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 

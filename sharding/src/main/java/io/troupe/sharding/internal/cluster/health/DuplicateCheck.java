@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.spi.Duplicate;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.util.List;
 

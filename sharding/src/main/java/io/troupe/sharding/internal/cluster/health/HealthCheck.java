@@ -5,8 +5,8 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.PlacementReport;
 import io.troupe.protocols.ring.ShardPlanner;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.RackRisk;
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.RackRisk;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
@@ -60,13 +60,13 @@ public record HealthCheck(
     List<Integer> unavailable = new ArrayList<>();
     Map<Remedy, List<Integer>> remedies = new EnumMap<>(Remedy.class);
     List<Integer> degraded = new ArrayList<>();
-    Links links = new Links(this);
-    Map<NodeId, Links.Absence> absences = new HashMap<>();
+    PartitionDetector links = new PartitionDetector(this);
+    Map<NodeId, PartitionDetector.Absence> absences = new HashMap<>();
     for (int shard = 0; shard < placement.table().keys().shards(); shard++) {
       GroupView group = now.shards().get(shard);
       if (!isServed(group)) {
         unavailable.add(shard);
-        List<Links.Absence> absent =
+        List<PartitionDetector.Absence> absent =
             group.holdersAndVoters().stream()
                 .filter(isReachable.negate())
                 .map(node -> absences.computeIfAbsent(node, links::absenceOf))

@@ -8,14 +8,14 @@ import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.LastResult;
+import io.troupe.sharding.internal.base.ProblemSources;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.base.SystemActors;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.LastResult;
-import io.troupe.sharding.internal.common.ProblemSources;
-import io.troupe.sharding.internal.common.Steps;
-import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
@@ -463,7 +463,11 @@ public final class HealthMonitor {
    */
   public boolean areLinksWhole() {
     surveySoon();
-    return setup.placement().get().filter(now -> new Links(check(now)).areWhole()).isPresent();
+    return setup
+        .placement()
+        .get()
+        .filter(now -> new PartitionDetector(check(now)).areWhole())
+        .isPresent();
   }
 
   /** Returns what is degraded in a placement, by the last reports. */

@@ -4,7 +4,7 @@ import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
-import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.base.Steps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

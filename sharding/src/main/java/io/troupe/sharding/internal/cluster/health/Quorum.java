@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.internal.base.Majority;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.troupe.sharding.internal.cluster.health;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.actors.spi.ReplicaReport.Condition;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.Majority;
 import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.function.Function;
@@ -100,13 +100,15 @@ enum Remedy {
    * Returns this remedy, given what is known of the group's nodes that are away. A recovery beside
    * a node that runs would split the group, so silence alone never leads to that advice.
    */
-  Remedy given(List<Links.Absence> away) {
+  Remedy given(List<PartitionDetector.Absence> away) {
     if (this != START_NODES && this != START_OR_RESTORE) {
       return this;
-    } else if (away.contains(Links.Absence.RUNS)) {
+    } else if (away.contains(PartitionDetector.Absence.RUNS)) {
       return MEND_LINKS;
     }
-    return this == START_NODES && away.contains(Links.Absence.UNKNOWN) ? FIND_NODES : this;
+    return this == START_NODES && away.contains(PartitionDetector.Absence.UNKNOWN)
+        ? FIND_NODES
+        : this;
   }
 
   private static boolean hasMajorities(GroupView group, Predicate<NodeId> counts) {

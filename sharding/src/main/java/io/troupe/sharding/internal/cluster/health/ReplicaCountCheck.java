@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.troupe.sharding.internal.cluster.health;
 
-import static io.troupe.sharding.internal.common.FindingCode.DISK_FAILS;
-import static io.troupe.sharding.internal.common.FindingCode.DISK_NOT_REPLACED;
-import static io.troupe.sharding.internal.common.FindingCode.LAST_COPY_DAMAGED;
-import static io.troupe.sharding.internal.common.FindingCode.STATE_DAMAGED;
+import static io.troupe.sharding.internal.base.FindingCode.DISK_FAILS;
+import static io.troupe.sharding.internal.base.FindingCode.DISK_NOT_REPLACED;
+import static io.troupe.sharding.internal.base.FindingCode.LAST_COPY_DAMAGED;
+import static io.troupe.sharding.internal.base.FindingCode.STATE_DAMAGED;
 
 import io.troupe.actors.spi.ReplicaReport.Condition;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 
 /** Finds the troubles that the store ends by itself, without an operator. Pure. */
 public record SelfRepairs(HealthCheck health) {

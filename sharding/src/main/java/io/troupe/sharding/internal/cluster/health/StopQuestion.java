@@ -2,9 +2,9 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
-import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.List;

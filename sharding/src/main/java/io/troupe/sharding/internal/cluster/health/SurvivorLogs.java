@@ -5,7 +5,7 @@ import io.troupe.actors.spi.ReplicaReport.Condition;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftReplica;
-import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.internal.base.Majority;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

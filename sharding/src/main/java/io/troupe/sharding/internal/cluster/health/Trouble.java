@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.stream.Collectors;

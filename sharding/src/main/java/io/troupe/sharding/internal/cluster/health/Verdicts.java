@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.LastResult;
+import io.troupe.sharding.internal.base.LastResult;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;

@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.cluster.leave;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Action;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Step;
-import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.List;

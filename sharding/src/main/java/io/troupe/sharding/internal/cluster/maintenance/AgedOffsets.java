@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

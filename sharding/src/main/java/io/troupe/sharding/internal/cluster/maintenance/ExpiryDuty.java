@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.List;
 

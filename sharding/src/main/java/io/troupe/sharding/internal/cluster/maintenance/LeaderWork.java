@@ -2,8 +2,8 @@ package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.Leadership;
 import io.troupe.actors.spi.Stages;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
+import io.troupe.sharding.internal.base.SystemActors;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
 import java.util.ArrayList;

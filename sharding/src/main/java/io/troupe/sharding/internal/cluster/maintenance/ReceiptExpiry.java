@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
-import io.troupe.sharding.internal.common.Backoff;
+import io.troupe.sharding.internal.base.Backoff;
 import io.troupe.sharding.internal.proto.rows.ExpireReceipts;
 import io.troupe.sharding.internal.proto.rows.ExpiringReceipts;
 import io.troupe.sharding.internal.proto.rows.ReadExpiring;

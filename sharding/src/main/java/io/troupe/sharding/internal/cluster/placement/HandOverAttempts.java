@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.cluster.placement;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.Backoff;
+import io.troupe.sharding.internal.base.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.cluster.placement;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.base.UsedTypes.Use;
 import io.troupe.sharding.internal.cluster.fitness.Fitness;
 import io.troupe.sharding.internal.cluster.health.Candidate;
-import io.troupe.sharding.internal.common.UsedTypes.Use;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;

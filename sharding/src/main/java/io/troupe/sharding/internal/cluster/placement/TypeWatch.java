@@ -2,12 +2,12 @@ package io.troupe.sharding.internal.cluster.placement;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.base.ProblemSources;
+import io.troupe.sharding.internal.base.UsedTypes;
+import io.troupe.sharding.internal.base.UsedTypes.Use;
 import io.troupe.sharding.internal.cluster.fitness.FitnessView;
 import io.troupe.sharding.internal.cluster.health.Candidate;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
-import io.troupe.sharding.internal.common.ProblemSources;
-import io.troupe.sharding.internal.common.UsedTypes;
-import io.troupe.sharding.internal.common.UsedTypes.Use;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.cluster.placement;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.sharding.internal.common.UsedTypes.Use;
+import io.troupe.sharding.internal.base.UsedTypes.Use;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.BitSet;

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.cluster.ring;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.internal.settings.Section;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.StoreSettings;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.ScratchSpace;
+import io.troupe.sharding.internal.base.ScratchSpace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.protocols.ring.ShardPlanner;
 import io.troupe.protocols.ring.ShardTable;
-import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.internal.base.Majority;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Keepers;
 import io.troupe.sharding.internal.proto.ring.Move;

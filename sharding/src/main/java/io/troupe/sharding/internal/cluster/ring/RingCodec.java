@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.Codec;
-import io.troupe.sharding.internal.common.LastResult;
-import io.troupe.sharding.internal.common.ProtobufCodec;
+import io.troupe.sharding.internal.base.LastResult;
+import io.troupe.sharding.internal.base.ProtobufCodec;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.io.ByteArrayInputStream;

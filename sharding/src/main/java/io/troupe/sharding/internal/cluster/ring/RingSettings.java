@@ -12,7 +12,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.protocols.ring.Rack;
 import io.troupe.protocols.ring.RingMember;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import java.time.Duration;
 import java.util.ArrayList;

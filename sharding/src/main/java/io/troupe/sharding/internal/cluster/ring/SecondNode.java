@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.ring.Finding;
 import java.util.List;

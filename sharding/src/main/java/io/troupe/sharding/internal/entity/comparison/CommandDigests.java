@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.entity.comparison;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.FieldsDigest;
 import java.util.Arrays;

@@ -32,7 +32,7 @@ public final class CommandFields {
           "sun.",
           "scala.",
           "org.apache.pekko.",
-          "io.troupe.sharding.internal.pekko.");
+          "io.troupe.sharding.internal.base.pekko.");
 
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {

@@ -2,11 +2,11 @@ package io.troupe.sharding.internal.entity.daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.sharding.internal.common.EntitySettings;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.RepeatedFailures;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.base.EntitySettings;
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.RepeatedFailures;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
+import io.troupe.sharding.internal.base.SystemActors;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.net.URLEncoder;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity.daemon;
 
-import io.troupe.sharding.internal.pekko.JavaAndScala;
+import io.troupe.sharding.internal.base.pekko.JavaAndScala;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.daemon;
 
-import io.troupe.sharding.internal.common.Backoff;
-import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.base.Backoff;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.daemon;
 
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.cluster.health.Surveyor;
-import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.node.RingView;
 import java.util.Optional;
 import java.util.OptionalLong;

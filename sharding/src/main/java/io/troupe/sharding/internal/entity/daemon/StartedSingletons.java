@@ -2,11 +2,11 @@ package io.troupe.sharding.internal.entity.daemon;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
+import io.troupe.sharding.internal.base.SystemActors;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
 import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.daemon;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.Backoff;
+import io.troupe.sharding.internal.base.Backoff;
 import io.troupe.sharding.internal.entity.daemon.Predecessors.Fate;
 import java.time.Duration;
 import java.util.HashMap;

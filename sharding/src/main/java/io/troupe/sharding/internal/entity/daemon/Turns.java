@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.entity.daemon;
 
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Finding;

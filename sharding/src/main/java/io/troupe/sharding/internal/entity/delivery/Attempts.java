@@ -2,11 +2,11 @@ package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.base.pekko.LimitedEntityRef;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.node.ShardAccess;
-import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.CommandKey;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.sharding.CallPolicy;
-import io.troupe.sharding.internal.common.Backoff;
+import io.troupe.sharding.internal.base.Backoff;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import java.time.Duration;
 import java.util.SplittableRandom;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
-import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.proto.rows.CallOutcome;
 import io.troupe.sharding.internal.proto.rows.CallPause;
 import io.troupe.sharding.internal.proto.rows.Delivery;

@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.maintenance.Rest;
-import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.delivery.OpenCall.Stage;
 import io.troupe.sharding.internal.entity.delivery.ReceiverQueue.Item;
 import io.troupe.sharding.internal.proto.rows.CallPause;

@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.internal.base.Backoff;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.maintenance.Rest;
-import io.troupe.sharding.internal.common.Backoff;
-import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.delivery.ReceiverQueue.Item;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.proto.rows.CallPause;

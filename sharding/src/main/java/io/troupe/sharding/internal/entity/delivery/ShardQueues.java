@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity.delivery;
 
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
 import java.util.ArrayDeque;

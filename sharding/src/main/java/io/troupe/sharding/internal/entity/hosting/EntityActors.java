@@ -2,10 +2,10 @@ package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.persistence.Printable;
 import io.troupe.persistence.internal.tracing.Trace;
+import io.troupe.sharding.internal.base.pekko.EntityLimit;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
-import io.troupe.sharding.internal.pekko.EntityLimit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.actors.LeaderConfirmation;
-import io.troupe.sharding.internal.pekko.GatedMailbox;
+import io.troupe.sharding.internal.base.pekko.GatedMailbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.entity.hosting;
 
+import io.troupe.sharding.internal.base.pekko.RecoveryListener;
 import io.troupe.sharding.internal.entity.hosting.RememberedEntities.Ids;
 import io.troupe.sharding.internal.node.BackgroundRecoveries;
 import io.troupe.sharding.internal.node.BackgroundRecoveries.Start;
-import io.troupe.sharding.internal.pekko.RecoveryListener;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

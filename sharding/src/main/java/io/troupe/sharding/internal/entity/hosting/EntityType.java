@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.entity.hosting;
 
+import io.troupe.sharding.internal.base.pekko.ClassicSettings;
+import io.troupe.sharding.internal.base.pekko.RecoveryTrace;
+import io.troupe.sharding.internal.base.pekko.StopSignal;
 import io.troupe.sharding.internal.entity.once.OnceHost;
 import io.troupe.sharding.internal.entity.once.OnceType;
-import io.troupe.sharding.internal.pekko.ClassicSettings;
-import io.troupe.sharding.internal.pekko.RecoveryTrace;
-import io.troupe.sharding.internal.pekko.StopSignal;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.Props;

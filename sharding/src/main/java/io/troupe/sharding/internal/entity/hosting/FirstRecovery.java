@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.entity.hosting;
 
+import io.troupe.sharding.internal.base.pekko.FailedRecovery;
+import io.troupe.sharding.internal.base.pekko.RecoveryListener;
 import io.troupe.sharding.internal.node.BackgroundRecoveries;
-import io.troupe.sharding.internal.pekko.FailedRecovery;
-import io.troupe.sharding.internal.pekko.RecoveryListener;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

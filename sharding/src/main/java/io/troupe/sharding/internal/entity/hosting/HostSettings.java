@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity.hosting;
 
-import io.troupe.sharding.internal.common.EntitySettings;
+import io.troupe.sharding.internal.base.EntitySettings;
 import java.time.Duration;
 import java.util.Optional;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;

@@ -2,11 +2,11 @@ package io.troupe.sharding.internal.entity.hosting;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.sharding.internal.common.FailingEntities;
-import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.pekko.FailedRecovery;
-import io.troupe.sharding.internal.pekko.LoggedRecoveries;
-import io.troupe.sharding.internal.pekko.RecoveryListener;
+import io.troupe.sharding.internal.base.FailingEntities;
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.base.pekko.FailedRecovery;
+import io.troupe.sharding.internal.base.pekko.LoggedRecoveries;
+import io.troupe.sharding.internal.base.pekko.RecoveryListener;
 import io.troupe.sharding.spi.FailingEntity;
 import java.net.URLDecoder;
 import java.time.Duration;

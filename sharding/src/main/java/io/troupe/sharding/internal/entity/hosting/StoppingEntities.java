@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.common.OverdueStops;
-import io.troupe.sharding.internal.pekko.StopSignal;
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.base.OverdueStops;
+import io.troupe.sharding.internal.base.pekko.StopSignal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -22,7 +22,7 @@ final class AskTicket extends Ticket {
 
   @Override
   boolean mayGoOn() {
-    return !isOfCall() || !Suspicion.holdsBack(this);
+    return !isOfCall() || !FailingCommandPolicy.holdsBack(this);
   }
 
   /** Troupe repeats the ask of a call, so one that throws gets trials, as a send does. */
@@ -38,7 +38,7 @@ final class AskTicket extends Ticket {
   @Override
   void crashed(String why) {
     if (isOfCall()) {
-      Suspicion.crashed(this, refusal(why), why);
+      FailingCommandPolicy.crashed(this, refusal(why), why);
     } else {
       fail(why);
     }

@@ -28,7 +28,7 @@ final class CommandTraces extends BehaviorInterceptor<Object, Object> {
   /** The command handler is about to get a message. */
   void begin(Object message) {
     end();
-    if (Trace.isOn() && message instanceof Envelope envelope) {
+    if (Trace.isOn() && message instanceof KeyedEnvelope envelope) {
       scope = envelope.ticket.sent.message().trace().enter();
     }
   }

@@ -1,11 +1,11 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.common.StashedAsks;
-import io.troupe.sharding.internal.pekko.CommandEffect;
-import io.troupe.sharding.internal.pekko.SequenceNumbers;
-import io.troupe.sharding.internal.pekko.WrappedHandlers;
-import io.troupe.sharding.internal.plugins.journal.WithRows;
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.base.StashedAsks;
+import io.troupe.sharding.internal.base.pekko.CommandEffect;
+import io.troupe.sharding.internal.base.pekko.SequenceNumbers;
+import io.troupe.sharding.internal.base.pekko.WrappedHandlers;
+import io.troupe.sharding.internal.node.plugins.journal.WithRows;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
   private final StashedTimers stashedTimers;
 
   // Of the present command. Every message clears them.
-  private @Nullable Envelope envelope;
+  private @Nullable KeyedEnvelope envelope;
   private @Nullable CommandWrite write;
   private int eventsToApply;
   private boolean isAttached;
@@ -47,7 +47,7 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
     write = null;
     eventsToApply = 0;
     isAttached = false;
-    if (!(message instanceof Envelope sealed)) {
+    if (!(message instanceof KeyedEnvelope sealed)) {
       return Optional.of(message);
     }
     stashedTimers.remove(sealed);
@@ -70,7 +70,7 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
 
   @Override
   public void decided(@Nullable Object state, CommandEffect effect) {
-    Envelope keyed = envelope;
+    KeyedEnvelope keyed = envelope;
     if (effect.kind() == CommandEffect.Kind.PERSIST || effect.kind() == CommandEffect.Kind.DELETE) {
       write = new CommandWrite(host, entityId, keyed, effect, numbers);
       eventsToApply = Math.max(1, effect.persisted().size());

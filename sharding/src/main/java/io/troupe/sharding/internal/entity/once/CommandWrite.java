@@ -2,10 +2,10 @@ package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.View;
+import io.troupe.sharding.internal.base.pekko.CommandEffect;
+import io.troupe.sharding.internal.base.pekko.SequenceNumbers;
 import io.troupe.sharding.internal.entity.views.TypeViews;
-import io.troupe.sharding.internal.pekko.CommandEffect;
-import io.troupe.sharding.internal.pekko.SequenceNumbers;
-import io.troupe.sharding.internal.plugins.journal.WithRows;
+import io.troupe.sharding.internal.node.plugins.journal.WithRows;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.Receipt;
@@ -25,7 +25,7 @@ import troupe.shaded.protobuf.ByteString;
 final class CommandWrite implements WithRows.Source {
   private final OnceHost host;
   private final String entityId;
-  private final @Nullable Envelope envelope;
+  private final @Nullable KeyedEnvelope envelope;
   private final WriteSeeds seeds;
   private final boolean persists;
   private final boolean deletes;
@@ -39,7 +39,7 @@ final class CommandWrite implements WithRows.Source {
   CommandWrite(
       OnceHost host,
       String entityId,
-      @Nullable Envelope envelope,
+      @Nullable KeyedEnvelope envelope,
       CommandEffect effect,
       SequenceNumbers numbers) {
     this.host = host;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
@@ -37,11 +37,11 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
 
   @Override
   final boolean mayGoOn() {
-    return !Suspicion.holdsBack(this) && arrivals().add(this);
+    return !FailingCommandPolicy.holdsBack(this) && arrivals().add(this);
   }
 
   private Optional<KeyedAnswer> suspicion() {
-    return Suspicion.of(this);
+    return FailingCommandPolicy.of(this);
   }
 
   /** Returns the answer that says that this very command has failed. */
@@ -57,7 +57,7 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
 
   @Override
   final void crashed(String why) {
-    Suspicion.crashed(this, failure(why), why);
+    FailingCommandPolicy.crashed(this, failure(why), why);
   }
 
   /** The command has not failed by itself, so it is no suspect, and a timer keeps its place. */

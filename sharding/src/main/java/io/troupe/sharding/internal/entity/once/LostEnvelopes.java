@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
+import io.troupe.sharding.internal.base.SystemActors;
 import org.apache.pekko.actor.AllDeadLetters;
 import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.Dropped;
@@ -37,7 +37,7 @@ public final class LostEnvelopes {
         lost.message() instanceof Product wrapper && wrapper.productArity() == 1
             ? wrapper.productElement(0)
             : lost.message();
-    if (message instanceof Envelope envelope) {
+    if (message instanceof KeyedEnvelope envelope) {
       envelope.isLost = true;
     }
     return Behaviors.same();

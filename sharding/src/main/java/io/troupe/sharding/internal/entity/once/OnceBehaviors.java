@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.pekko.InnerBehavior;
-import io.troupe.sharding.internal.pekko.SequenceNumbers;
-import io.troupe.sharding.internal.pekko.WrappedHandlers;
-import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
+import io.troupe.sharding.internal.base.pekko.InnerBehavior;
+import io.troupe.sharding.internal.base.pekko.SequenceNumbers;
+import io.troupe.sharding.internal.base.pekko.WrappedHandlers;
+import io.troupe.sharding.internal.base.pekko.WrappedHandlers.Found;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
@@ -143,7 +143,7 @@ public final class OnceBehaviors {
     @Override
     public Behavior<Object> aroundReceive(
         TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
-      if (whyPlain != null && message instanceof Envelope keyed) {
+      if (whyPlain != null && message instanceof KeyedEnvelope keyed) {
         if (keyed.take()) {
           keyed.fail(whyPlain);
         }

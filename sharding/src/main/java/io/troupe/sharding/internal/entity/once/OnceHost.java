@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
-import io.troupe.sharding.internal.plugins.journal.WithRows;
+import io.troupe.sharding.internal.node.plugins.journal.WithRows;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.KeyState;

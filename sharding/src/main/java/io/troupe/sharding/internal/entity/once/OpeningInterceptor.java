@@ -1,14 +1,15 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.pekko.MessageTarget;
+import io.troupe.sharding.internal.base.pekko.MessageTarget;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
 import org.apache.pekko.actor.typed.Signal;
 import org.apache.pekko.actor.typed.TypedActorContext;
 
 /**
- * Shows an interceptor the command in an {@link Envelope}, and puts what it passes on back into the
- * envelope. The interceptor must not keep a command for later, as the command would lose its key.
+ * Shows an interceptor the command in an {@link KeyedEnvelope}, and puts what it passes on back
+ * into the envelope. The interceptor must not keep a command for later, as the command would lose
+ * its key.
  */
 final class OpeningInterceptor extends BehaviorInterceptor<Object, Object> {
   private final BehaviorInterceptor<Object, Object> own;
@@ -23,7 +24,7 @@ final class OpeningInterceptor extends BehaviorInterceptor<Object, Object> {
   @Override
   public Behavior<Object> aroundReceive(
       TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
-    if (!(message instanceof Envelope envelope)) {
+    if (!(message instanceof KeyedEnvelope envelope)) {
       return show(context, message, target);
     }
     Object command;
@@ -72,11 +73,11 @@ final class OpeningInterceptor extends BehaviorInterceptor<Object, Object> {
   }
 
   private static final class Closing implements MessageTarget {
-    private final Envelope envelope;
+    private final KeyedEnvelope envelope;
     private final ReceiveTarget<Object> target;
     private boolean isReached;
 
-    private Closing(Envelope envelope, ReceiveTarget<Object> target) {
+    private Closing(KeyedEnvelope envelope, ReceiveTarget<Object> target) {
       this.envelope = envelope;
       this.target = target;
     }

@@ -3,8 +3,8 @@ package io.troupe.sharding.internal.entity.once;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.common.RowLimits;
-import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.base.RowLimits;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
 import java.util.Objects;
 
 /** Checks the texts that rows are stored under. */

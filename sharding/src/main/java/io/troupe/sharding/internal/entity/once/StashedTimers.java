@@ -12,7 +12,7 @@ final class StashedTimers {
   /** Attempts must reach all of them in turn, before a ticket {@link Ticket#isAbandoned}. */
   private static final int MAX_ROOM = 1_024;
 
-  private final Set<Envelope> envelopes = new HashSet<>();
+  private final Set<KeyedEnvelope> envelopes = new HashSet<>();
   private final int room;
 
   StashedTimers(int stashCapacity) {
@@ -20,11 +20,11 @@ final class StashedTimers {
   }
 
   /** Returns whether the envelope of a timer has got room. */
-  boolean add(Envelope envelope) {
+  boolean add(KeyedEnvelope envelope) {
     return envelopes.size() < room && envelopes.add(envelope);
   }
 
-  void remove(Envelope envelope) {
+  void remove(KeyedEnvelope envelope) {
     if (!envelopes.isEmpty()) {
       envelopes.remove(envelope);
     }

@@ -82,7 +82,7 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
   private Stage stage = Stage.QUEUED;
   private long deadlineNanos;
   private boolean mayHaveReceipt;
-  private @Nullable Envelope envelope;
+  private @Nullable KeyedEnvelope envelope;
   private Receipt receipt = Receipt.getDefaultInstance();
 
   Ticket(EntityTickets entity, ToHost sent) {
@@ -241,13 +241,13 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
     if (!stage.mayBecome(next)) {
       throw new IllegalStateException("a ticket cannot go from " + stage + " to " + next);
     } else if (next == Stage.QUEUED || next == Stage.WAITING || next == Stage.DELIVERED) {
-      envelope = stage == Stage.WAITING ? new Envelope(this) : null;
+      envelope = stage == Stage.WAITING ? new KeyedEnvelope(this) : null;
     }
     stage = next;
   }
 
   /** Returns the only envelope that counts. */
-  final Optional<Envelope> envelope() {
+  final Optional<KeyedEnvelope> envelope() {
     return Optional.ofNullable(envelope);
   }
 

@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
  * They make that rare, as it stops the entity.
  *
  * <p>This class finds the {@link Ticket} of a message, and its monitor guards all tickets. An
- * entity reports on a single command through that command's {@link Envelope}. No method blocks or
- * runs users' code. Thread-safe.
+ * entity reports on a single command through that command's {@link KeyedEnvelope}. No method blocks
+ * or runs users' code. Thread-safe.
  */
 public final class Tickets {
   private final Map<String, EntityTickets> entities = new HashMap<>();

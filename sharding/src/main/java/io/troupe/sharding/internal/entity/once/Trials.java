@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.common.Backoff;
+import io.troupe.sharding.internal.base.Backoff;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.entity.once;
 import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.Outbox;
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.Rows;

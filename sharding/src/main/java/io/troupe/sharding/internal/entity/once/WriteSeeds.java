@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.Rows;

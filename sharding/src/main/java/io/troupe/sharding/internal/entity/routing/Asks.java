@@ -2,10 +2,10 @@ package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AskRefusedException;
-import io.troupe.sharding.internal.common.Measurements;
-import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.base.Measurements;
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.base.pekko.LimitedEntityRef;
 import io.troupe.sharding.internal.node.ShardAccess;
-import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

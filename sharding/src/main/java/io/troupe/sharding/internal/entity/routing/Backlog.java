@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity.routing;
 
-import io.troupe.sharding.internal.pekko.OpenAsk;
+import io.troupe.sharding.internal.base.pekko.OpenAsk;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.common.Measurements;
+import io.troupe.sharding.internal.base.Measurements;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

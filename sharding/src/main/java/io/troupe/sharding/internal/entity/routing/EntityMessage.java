@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.persistence.internal.tracing.Trace;
-import io.troupe.sharding.internal.pekko.OpenAsk;
+import io.troupe.sharding.internal.base.pekko.OpenAsk;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.WrappedMessage;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity.routing;
 
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.Receipt;

@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.entity.routing;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AskInterruptedException;
-import io.troupe.sharding.internal.pekko.OpenAsk;
+import io.troupe.sharding.internal.base.pekko.OpenAsk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.actors.spi.Stages;
-import io.troupe.sharding.internal.common.Steps;
-import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.base.ViewKeys;
+import io.troupe.sharding.internal.base.ViewLimits;
 import io.troupe.sharding.internal.proto.views.Listing;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.entity.views;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.nio.ByteBuffer;
 import java.util.Base64;

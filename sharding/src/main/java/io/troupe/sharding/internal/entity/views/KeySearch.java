@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.actors.spi.Stages;
-import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.common.ViewKeys.Range;
-import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.base.ViewKeys;
+import io.troupe.sharding.internal.base.ViewKeys.Range;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
 import java.time.Instant;
 import java.util.ArrayList;

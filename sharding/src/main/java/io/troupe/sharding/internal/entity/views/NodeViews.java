@@ -2,13 +2,13 @@ package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.View;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.base.ViewLimits;
+import io.troupe.sharding.internal.base.ViewSettings;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.common.Steps;
-import io.troupe.sharding.internal.common.ViewLimits;
-import io.troupe.sharding.internal.common.ViewSettings;
 import io.troupe.sharding.internal.node.ShardAccess;
-import io.troupe.sharding.internal.plugins.ReadOnlyStores;
+import io.troupe.sharding.internal.node.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.ring.Finding;
 import java.util.Collections;

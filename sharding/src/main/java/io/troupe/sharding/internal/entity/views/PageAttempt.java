@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.views;
 
-import io.troupe.sharding.internal.common.Steps;
-import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.ReadView;

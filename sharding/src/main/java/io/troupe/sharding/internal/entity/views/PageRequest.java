@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.views;
 
-import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.base.ViewKeys;
+import io.troupe.sharding.internal.base.ViewLimits;
 import java.util.Comparator;
 import java.util.Optional;
 import troupe.shaded.protobuf.ByteString;

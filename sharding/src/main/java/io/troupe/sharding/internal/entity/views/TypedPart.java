@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.views;
 
-import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.base.ViewKeys;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;

@@ -2,12 +2,12 @@ package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.base.Backoff;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.base.ViewKeys;
+import io.troupe.sharding.internal.base.ViewLimits;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
-import io.troupe.sharding.internal.common.Backoff;
-import io.troupe.sharding.internal.common.Steps;
-import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.common.ViewLimits;
-import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.views.DropView;
 import io.troupe.sharding.internal.proto.views.KeepViews;

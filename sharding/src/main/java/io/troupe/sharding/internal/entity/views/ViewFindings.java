@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeptViews;
 import io.troupe.sharding.ring.Finding;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.warmup;
 
 import com.typesafe.config.Config;
-import io.troupe.sharding.internal.pekko.UnpublishedEvents;
+import io.troupe.sharding.internal.base.pekko.UnpublishedEvents;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;

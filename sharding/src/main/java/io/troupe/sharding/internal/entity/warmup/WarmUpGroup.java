@@ -11,7 +11,7 @@ import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Done;

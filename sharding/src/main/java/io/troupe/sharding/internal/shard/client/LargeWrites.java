@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.shard.client;
 
 import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Part;
 import io.troupe.sharding.internal.proto.store.Refused;

@@ -2,9 +2,9 @@ package io.troupe.sharding.internal.shard.client;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.RemoteActors;
-import io.troupe.sharding.internal.common.ShardingDispatcher;
-import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.base.RemoteActors;
+import io.troupe.sharding.internal.base.ShardingDispatcher;
+import io.troupe.sharding.internal.base.SystemActors;
 import io.troupe.sharding.internal.proto.store.PromiseMessage;
 import java.time.Duration;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Pace;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;

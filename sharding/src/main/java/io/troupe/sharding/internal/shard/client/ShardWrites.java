@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.shard.client;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Query;

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.shard.client;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.DiskRoom;
+import io.troupe.sharding.internal.base.DiskRoom;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.machine.records.CommandTraits;
 import io.troupe.sharding.internal.shard.machine.records.CommandTraits.Trait;

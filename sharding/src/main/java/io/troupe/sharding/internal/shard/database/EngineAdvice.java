@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.shard.database;
 
 import io.troupe.persistence.database.StateOptions;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.shard.database;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.StateDatabase;
-import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.io.IOException;
 import java.util.List;

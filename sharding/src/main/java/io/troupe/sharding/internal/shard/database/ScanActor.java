@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.shard.database;
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Pace;
 import io.troupe.persistence.JournalException;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.StoreSettings;
 import java.io.IOException;
 import java.time.Duration;
 import org.apache.pekko.actor.DeadLetterSuppression;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.shard.machine;
 
-import io.troupe.sharding.internal.common.DiskRoom;
+import io.troupe.sharding.internal.base.DiskRoom;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.StoredCalls;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;

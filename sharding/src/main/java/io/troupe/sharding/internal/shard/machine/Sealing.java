@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.shard.machine;
 
-import io.troupe.sharding.internal.common.OwnStates;
+import io.troupe.sharding.internal.base.OwnStates;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;

@@ -162,7 +162,7 @@ class BackupFormatTest {
 
     Manifest next = backups.increment(old, 3);
 
-    assertThat(Envelope.versionIn(Files.readAllBytes(backups.manifest(next)))).isEqualTo(7);
+    assertThat(ObjectFraming.versionIn(Files.readAllBytes(backups.manifest(next)))).isEqualTo(7);
     assertThat(catalog.parentOf(next)).isEqualTo(old);
     assertThat(WrittenBackups.newestIn(backups.target)).contains(next);
     assertThat(backups.problems()).isEmpty();
@@ -313,7 +313,7 @@ class BackupFormatTest {
             good.toBuilder().setAttempt("/../../elsewhere"),
             good.toBuilder().clearMoment(),
             good.toBuilder().setPieces(0, Piece.newBuilder().setBytes(-2)))) {
-      Files.write(backups.manifest(good), Envelope.wrap(bad.build()));
+      Files.write(backups.manifest(good), ObjectFraming.wrap(bad.build()));
       assertThat(backups.problems()).singleElement().asString().endsWith("impossible values");
     }
   }

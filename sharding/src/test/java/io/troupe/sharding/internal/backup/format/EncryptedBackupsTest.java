@@ -130,7 +130,8 @@ class EncryptedBackupsTest {
 
   private static byte[] fitted(byte[] object, int length) {
     byte[] copy = Arrays.copyOf(object, length);
-    Envelope.writeAround(copy, length - Envelope.OWN_BYTES, Envelope.VERSION_OF_ENCRYPTION);
+    ObjectFraming.writeAround(
+        copy, length - ObjectFraming.OWN_BYTES, ObjectFraming.VERSION_OF_ENCRYPTION);
     return copy;
   }
 

@@ -188,6 +188,6 @@ class OverlappingChainsTest {
   private static void assertSameManifest(Manifest written, byte[] golden) throws IOException {
     assertThat(WrittenBackups.withoutVersion(written))
         .isEqualTo(
-            WrittenBackups.withoutVersion(Envelope.open("golden", golden, Manifest.parser())));
+            WrittenBackups.withoutVersion(ObjectFraming.open("golden", golden, Manifest.parser())));
   }
 }

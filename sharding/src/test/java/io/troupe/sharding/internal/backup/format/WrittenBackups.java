@@ -136,7 +136,7 @@ final class WrittenBackups {
       byte[] written = Files.readAllBytes(directory.resolve(name));
       names.add(name);
       stored.create(name, old);
-      assertThat(Envelope.versionIn(written)).as(name).isEqualTo(7);
+      assertThat(ObjectFraming.versionIn(written)).as(name).isEqualTo(7);
       assertThat(contentOf(name, written)).as(name).isEqualTo(contentOf(name, old));
     }
     assertThat(objects()).isEqualTo(names);
@@ -148,12 +148,13 @@ final class WrittenBackups {
 
   private static Object contentOf(String name, byte[] object) throws IOException {
     if (name.endsWith(".manifest")) {
-      return withoutVersion(Envelope.open(name, object, Manifest.parser()));
+      return withoutVersion(ObjectFraming.open(name, object, Manifest.parser()));
     } else if (name.endsWith(BackupId.CHECKPOINT_ENDING)) {
-      Checkpoint checkpoint = Envelope.open(name, object, Checkpoint.parser());
+      Checkpoint checkpoint = ObjectFraming.open(name, object, Checkpoint.parser());
       return checkpoint.toBuilder().setManifest(withoutVersion(checkpoint.getManifest())).build();
     }
-    return HexFormat.of().formatHex(object, Envelope.HEADER_BYTES, object.length - Integer.BYTES);
+    return HexFormat.of()
+        .formatHex(object, ObjectFraming.HEADER_BYTES, object.length - Integer.BYTES);
   }
 
   /** Clears all that depends on the versions of a backup's objects. */

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.internal.base.RemoteActors;
 import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Mark;
 import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Membership;
-import io.troupe.sharding.internal.common.RemoteActors;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -85,7 +85,7 @@ class DowningTest {
 
   @Test
   void a_report_of_quarantines_keeps_its_bytes() {
-    Report report = report(Set.of(), Set.of(C, B), 0);
+    PeerReport report = report(Set.of(), Set.of(C, B), 0);
 
     assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report)))
         .isEqualTo("0a01611a01621a0163");
@@ -93,7 +93,7 @@ class DowningTest {
 
   @Test
   void a_report_of_level_5_keeps_its_bytes() throws IOException {
-    Report report = new Report(Set.of(), Set.of(), 0, 1, Set.of(B), Set.of(-2L), true);
+    PeerReport report = new PeerReport(Set.of(), Set.of(), 0, 1, Set.of(B), Set.of(-2L), true);
     byte[] bytes = DowningActor.encode(A, report);
 
     assertThat(HexFormat.of().formatHex(bytes))
@@ -191,8 +191,8 @@ class DowningTest {
     int rounds = 0;
 
     do {
-      downing.onReport(B, new Report(Set.of(), Set.of(), 1, 1, Set.of(A), Set.of(), false));
-      downing.onReport(C, new Report(Set.of(), Set.of(), 1, 2, Set.of(A), Set.of(), false));
+      downing.onReport(B, new PeerReport(Set.of(), Set.of(), 1, 1, Set.of(A), Set.of(), false));
+      downing.onReport(C, new PeerReport(Set.of(), Set.of(), 1, 2, Set.of(A), Set.of(), false));
     } while (downing.decide(members, 1, store).downSelf().isEmpty() && ++rounds < 1_000);
 
     assertThat(rounds).isBetween(30 * DOWN_AFTER, 32 * DOWN_AFTER);
@@ -200,9 +200,9 @@ class DowningTest {
 
   @Test
   void a_node_that_has_joined_no_cluster_stays_with_either_side() {
-    Report accuser = new Report(Set.of(), Set.of(), 1, 2, Set.of(C), Set.of(1L), false);
-    Report accused = new Report(Set.of(), Set.of(B), 1, 1, Set.of(C), Set.of(), false);
-    Report joining = new Report(Set.of(), Set.of(), 0, 3, Set.of(A, B), Set.of(), false);
+    PeerReport accuser = new PeerReport(Set.of(), Set.of(), 1, 2, Set.of(C), Set.of(1L), false);
+    PeerReport accused = new PeerReport(Set.of(), Set.of(B), 1, 1, Set.of(C), Set.of(), false);
+    PeerReport joining = new PeerReport(Set.of(), Set.of(), 0, 3, Set.of(A, B), Set.of(), false);
     Sides sides =
         new Sides(Stores.view(A, THREE, nodes("bc")), Map.of(A, accused, B, accuser, C, joining));
 
@@ -217,22 +217,23 @@ class DowningTest {
     return new Downing.Member(uid, address, isUnreachable, !isUnreachable);
   }
 
-  private static Report silent(NodeId... nodes) {
+  private static PeerReport silent(NodeId... nodes) {
     return report(Set.of(nodes), Set.of(), 0);
   }
 
-  private static Report report(Set<NodeId> silent, Set<NodeId> quarantinedBy, long lowestMember) {
-    return new Report(silent, quarantinedBy, lowestMember, 0, Set.of(), Set.of(), false);
+  private static PeerReport report(
+      Set<NodeId> silent, Set<NodeId> quarantinedBy, long lowestMember) {
+    return new PeerReport(silent, quarantinedBy, lowestMember, 0, Set.of(), Set.of(), false);
   }
 
   /** Returns a node's report, given the lowest member of each node's cluster, or 0 for none. */
-  private static Report reportOf(NodeId node, Map<NodeId, Long> clusters) {
+  private static PeerReport reportOf(NodeId node, Map<NodeId, Long> clusters) {
     long own = clusters.get(node);
     Set<NodeId> outsiders =
         clusters.keySet().stream()
             .filter(it -> !it.equals(node) && (own == 0 || clusters.get(it) != own))
             .collect(Collectors.toSet());
-    return new Report(Set.of(), Set.of(), own, uidOf(node), outsiders, Set.of(), false);
+    return new PeerReport(Set.of(), Set.of(), own, uidOf(node), outsiders, Set.of(), false);
   }
 
   private static long uidOf(NodeId node) {

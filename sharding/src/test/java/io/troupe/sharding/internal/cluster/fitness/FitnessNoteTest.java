@@ -16,7 +16,7 @@ class FitnessNoteTest {
           true,
           -5,
           120,
-          new Standing(new Handicap(1, true), false),
+          new FitnessVerdict(new Handicap(1, true), false),
           Set.of(new NodeId("n3"), new NodeId("n1"), new NodeId("front-end")));
 
   @Test

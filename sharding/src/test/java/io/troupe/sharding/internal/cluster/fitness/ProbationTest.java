@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.cluster.fitness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.common.Backoff;
+import io.troupe.sharding.internal.base.Backoff;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

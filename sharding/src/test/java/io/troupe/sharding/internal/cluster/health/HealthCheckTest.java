@@ -7,9 +7,9 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.troupe.actors.spi.ReplicaReport.Condition;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Disk;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Stop;
-import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.proto.health.HealthEnvelope;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;

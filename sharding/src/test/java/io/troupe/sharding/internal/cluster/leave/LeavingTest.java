@@ -10,6 +10,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.spi.ReplicaReport.Condition;
+import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.LeaveSettings;
 import io.troupe.sharding.internal.cluster.health.HealthCheck;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Disk;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
@@ -19,8 +21,6 @@ import io.troupe.sharding.internal.cluster.health.SelfRepairs;
 import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Action;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Step;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.LeaveSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.ring.KeySpace;
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
 import io.troupe.sharding.internal.proto.rows.DueOrder;

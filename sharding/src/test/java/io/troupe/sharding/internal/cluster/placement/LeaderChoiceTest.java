@@ -1,14 +1,14 @@
 package io.troupe.sharding.internal.cluster.placement;
 
-import static io.troupe.sharding.internal.cluster.fitness.Standing.FIT;
+import static io.troupe.sharding.internal.cluster.fitness.FitnessVerdict.FIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.base.UsedTypes.Use;
 import io.troupe.sharding.internal.cluster.fitness.Fitness;
+import io.troupe.sharding.internal.cluster.fitness.FitnessVerdict;
 import io.troupe.sharding.internal.cluster.fitness.Handicap;
-import io.troupe.sharding.internal.cluster.fitness.Standing;
 import io.troupe.sharding.internal.cluster.health.Candidate;
-import io.troupe.sharding.internal.common.UsedTypes.Use;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +32,11 @@ class LeaderChoiceTest {
           new Use("workers", false, Set.of(0)));
 
   private static final int SAME_TYPES = (1 << 12) - 1;
-  private static final Standing CUT = new Standing(new Handicap(1, false), true);
-  private static final Standing STARVED = new Standing(new Handicap(0, true), true);
-  private static final Standing ON_PROBATION = new Standing(Handicap.NONE, true);
+  private static final FitnessVerdict CUT = new FitnessVerdict(new Handicap(1, false), true);
+  private static final FitnessVerdict STARVED = new FitnessVerdict(new Handicap(0, true), true);
+  private static final FitnessVerdict ON_PROBATION = new FitnessVerdict(Handicap.NONE, true);
 
-  static Stream<List<Standing>> standings() {
+  static Stream<List<FitnessVerdict>> standings() {
     return Stream.of(
         List.of(FIT, FIT, FIT), List.of(CUT, STARVED, FIT), List.of(FIT, CUT, STARVED));
   }
@@ -45,7 +45,7 @@ class LeaderChoiceTest {
   @ParameterizedTest
   @MethodSource("standings")
   void a_shard_never_returns_to_a_node_and_ends_where_all_asked_types_run_if_it_can(
-      List<Standing> standings) {
+      List<FitnessVerdict> standings) {
     for (int bits = 0; bits < 1 << 12; bits++) {
       Map<NodeId, Candidate> nodes = candidates(bits);
       List<NodeId> leaders = new ArrayList<>();
@@ -78,20 +78,20 @@ class LeaderChoiceTest {
 
   @Test
   void a_node_that_is_not_fit_gets_a_shard_only_if_no_other_can_lead() {
-    for (Standing unfit : List.of(CUT, STARVED, ON_PROBATION)) {
+    for (FitnessVerdict unfit : List.of(CUT, STARVED, ON_PROBATION)) {
       assertThat(atFirst(FIT, unfit, FIT).mayTake(NODES.get(1), 0)).isFalse();
       assertThat(atFirst(FIT, unfit, FIT).successors(0)).containsExactly(NODES.get(2));
       assertThat(atFirst(FIT, unfit, unfit).successors(0)).isEmpty();
     }
   }
 
-  private static LeaderChoice atFirst(Standing... standings) {
+  private static LeaderChoice atFirst(FitnessVerdict... standings) {
     return choice(NODES.get(0), candidates(SAME_TYPES), List.of(standings));
   }
 
   private static LeaderChoice choice(
-      NodeId self, Map<NodeId, Candidate> nodes, List<Standing> standings) {
-    Map<NodeId, Standing> others = new TreeMap<>();
+      NodeId self, Map<NodeId, Candidate> nodes, List<FitnessVerdict> standings) {
+    Map<NodeId, FitnessVerdict> others = new TreeMap<>();
     NODES.forEach(node -> others.put(node, standings.get(NODES.indexOf(node))));
     Handicap own = others.remove(self).handicap();
     return new LeaderChoice(self, nodes, USES, nodes.keySet(), new Fitness(own, others, FIT));

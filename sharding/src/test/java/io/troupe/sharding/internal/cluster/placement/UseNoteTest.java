@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.cluster.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.common.UsedTypes.Use;
+import io.troupe.sharding.internal.base.UsedTypes.Use;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.LeaderConfirmation;
-import io.troupe.sharding.internal.pekko.FailedRecovery;
-import io.troupe.sharding.internal.pekko.GatedMailbox;
-import io.troupe.sharding.internal.pekko.RecoveryListener;
+import io.troupe.sharding.internal.base.pekko.FailedRecovery;
+import io.troupe.sharding.internal.base.pekko.GatedMailbox;
+import io.troupe.sharding.internal.base.pekko.RecoveryListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;

@@ -88,17 +88,17 @@ class TicketsTest {
     asker.expectMessage(KeyedAnswer.handled(replied));
   }
 
-  private Envelope deliver(ToHost sent) {
+  private KeyedEnvelope deliver(ToHost sent) {
     assertThat(tickets.admit(sent)).isTrue();
-    return (Envelope) tickets.deliver(sent).orElseThrow();
+    return (KeyedEnvelope) tickets.deliver(sent).orElseThrow();
   }
 
   @Test
   void a_commit_that_the_entity_sees_as_a_failure_is_looked_up_before_later_commands_run() {
     ToHost first = command("1");
     ToHost second = command("2");
-    Envelope failing = deliver(first);
-    Envelope behind = deliver(second);
+    KeyedEnvelope failing = deliver(first);
+    KeyedEnvelope behind = deliver(second);
     failing.take();
     failing.beginWrite();
 
@@ -110,7 +110,7 @@ class TicketsTest {
     tickets.lookedUp(first, USED);
     assertThat(tickets.deliver(first)).isEmpty();
     assertThat(behind.take()).isFalse();
-    assertThat(((Envelope) tickets.deliver(second).orElseThrow()).take()).isTrue();
+    assertThat(((KeyedEnvelope) tickets.deliver(second).orElseThrow()).take()).isTrue();
   }
 
   @Test
@@ -132,7 +132,8 @@ class TicketsTest {
         answerAfter(first -> {
           first.beginWrite();
           first.writeFailed("timeout");
-          Envelope second = (Envelope) tickets.deliver(tickets.resend("a").get(0)).orElseThrow();
+          KeyedEnvelope second =
+              (KeyedEnvelope) tickets.deliver(tickets.resend("a").get(0)).orElseThrow();
           second.take();
           second.threw(new IllegalStateException("already paid"));
         });
@@ -140,11 +141,11 @@ class TicketsTest {
     assertThat(answer.outcome().getKind()).isEqualTo(KeyOutcome.Kind.INTERRUPTED);
   }
 
-  private KeyedAnswer answerAfter(Consumer<Envelope> handling) {
+  private KeyedAnswer answerAfter(Consumer<KeyedEnvelope> handling) {
     TestProbe<KeyedAnswer> asker = KIT.createTestProbe();
     Object keyed = command("1").message().content();
     ActorRef replyTo = Adapter.toClassic(asker.ref());
-    Envelope envelope =
+    KeyedEnvelope envelope =
         deliver(
             new ToHost(
                 ORIGIN,
@@ -161,7 +162,7 @@ class TicketsTest {
     for (int number = 1; number <= HostTrials.MAX_OF_ENTITY + 1; number++) {
       ToHost sent = send(number, true);
       roomy.admit(sent);
-      Envelope envelope = (Envelope) roomy.deliver(sent).orElseThrow();
+      KeyedEnvelope envelope = (KeyedEnvelope) roomy.deliver(sent).orElseThrow();
       envelope.take();
       envelope.threw(new IllegalStateException());
     }
@@ -180,8 +181,8 @@ class TicketsTest {
 
   @Test
   void the_failed_receipt_of_one_command_leaves_the_write_of_the_next_alone() {
-    Envelope failing = deliver(command("1"));
-    Envelope next = deliver(command("2"));
+    KeyedEnvelope failing = deliver(command("1"));
+    KeyedEnvelope next = deliver(command("2"));
     failing.take();
     failing.beginWrite();
     next.take();
@@ -194,7 +195,7 @@ class TicketsTest {
 
   @Test
   void the_write_of_an_actor_that_has_stopped_does_not_begin_beside_its_repeat() {
-    Envelope envelope = deliver(command("1"));
+    KeyedEnvelope envelope = deliver(command("1"));
     envelope.take();
 
     tickets.stopped("a");
@@ -205,9 +206,9 @@ class TicketsTest {
 
   @Test
   void a_write_that_changes_a_timer_voids_that_timer_only() {
-    Envelope changed =
+    KeyedEnvelope changed =
         deliver(command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("t"))));
-    Envelope other =
+    KeyedEnvelope other =
         deliver(command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("u"))));
 
     tickets.voidTimers("a", List.of(TimerChange.newBuilder().setName("t").build()));
@@ -285,7 +286,7 @@ class TicketsTest {
     assertThat(sends.stream().flatMap(it -> tickets.deliver(it).stream()))
         .extracting(it -> {
           Rows.Builder rows = Rows.newBuilder();
-          ((Envelope) it).ticket.addKeyTo(rows);
+          ((KeyedEnvelope) it).ticket.addKeyTo(rows);
           return rows.getSeen().getPassed();
         })
         .containsExactly(0L, Long.MAX_VALUE);
@@ -303,7 +304,7 @@ class TicketsTest {
     for (int stops = 0; stops <= EntityTickets.MAX_FRUITLESS_STOPS; stops++) {
       assertThat(next).isEqualTo(timers);
       for (ToHost timer : next) {
-        Envelope envelope = (Envelope) tickets.deliver(timer).orElseThrow();
+        KeyedEnvelope envelope = (KeyedEnvelope) tickets.deliver(timer).orElseThrow();
         envelope.take();
         envelope.stash(new StashedTimers(0));
       }
@@ -321,7 +322,7 @@ class TicketsTest {
 
   @Test
   void a_stashed_command_outlives_its_ask() {
-    Envelope envelope = deliver(command("1"));
+    KeyedEnvelope envelope = deliver(command("1"));
     envelope.take();
     envelope.stash(new StashedTimers(0));
 
@@ -346,7 +347,7 @@ class TicketsTest {
       ToHost timer =
           command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("t" + i)));
       assertThat(roomy.admit(timer)).isTrue();
-      Envelope envelope = (Envelope) roomy.deliver(timer).orElseThrow();
+      KeyedEnvelope envelope = (KeyedEnvelope) roomy.deliver(timer).orElseThrow();
       envelope.take();
       stashed += envelope.stash(timers) ? 1 : 0;
     }
@@ -355,7 +356,7 @@ class TicketsTest {
 
   @Test
   void tickets_are_bounded_and_a_repeat_takes_the_place_of_a_command_that_was_lost() {
-    Envelope lost = deliver(command("1"));
+    KeyedEnvelope lost = deliver(command("1"));
     EntityMessage other = command("1").message();
     ActorRef asker = Adapter.toClassic(KIT.system().ignoreRef());
     ToHost repeat =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.internal.settings.Heap;
-import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Part;
 import io.troupe.sharding.internal.proto.store.Reply;

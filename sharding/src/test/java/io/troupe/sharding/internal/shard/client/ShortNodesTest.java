@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.LeaseIds;
-import io.troupe.sharding.internal.common.ProjectionIds;
+import io.troupe.sharding.internal.base.LeaseIds;
+import io.troupe.sharding.internal.base.ProjectionIds;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.Opening;

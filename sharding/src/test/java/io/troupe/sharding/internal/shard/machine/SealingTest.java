@@ -5,7 +5,7 @@ import static io.troupe.sharding.internal.shard.machine.Commands.request;
 import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.common.OwnStates;
+import io.troupe.sharding.internal.base.OwnStates;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Reply;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.sharding.ViewKey;
-import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.views.DropView;
 import io.troupe.sharding.internal.proto.views.KeepViews;

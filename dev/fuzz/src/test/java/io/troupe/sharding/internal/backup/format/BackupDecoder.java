@@ -60,7 +60,7 @@ public final class BackupDecoder implements Decoder {
   @Override
   public List<byte[]> seeds() throws IOException {
     return List.of(
-        Inputs.of(FILE, Envelope.wrap(increment)),
+        Inputs.of(FILE, ObjectFraming.wrap(increment)),
         Inputs.of(MANIFEST, increment.toByteArray()),
         Inputs.of(PIECE, BackupRecords.newBuilder().addRecords(RECORD).build().toByteArray()));
   }
@@ -73,19 +73,19 @@ public final class BackupDecoder implements Decoder {
         choice == PIECE
             ? BackupRecords.parseFrom(rest)
             : BackupRecords.newBuilder().addRecords(RECORD).build();
-    byte[] piece = Envelope.wrap(records);
+    byte[] piece = ObjectFraming.wrap(records);
     Manifest.Builder manifest = increment.toBuilder();
     manifest
         .getPiecesBuilder(0)
         .setBytes(piece.length)
-        .setChecksum(Envelope.checksum(piece))
+        .setChecksum(ObjectFraming.checksum(piece))
         .setRecords(records.getRecordsCount());
     Files.write(directory.resolve(Manifests.attempt(increment).piece(0)), piece);
     Files.write(
         directory.resolve(BackupId.of(increment).manifest()),
         choice == FILE
             ? rest
-            : Envelope.wrap(choice == MANIFEST ? Manifest.parseFrom(rest) : manifest.build()));
+            : ObjectFraming.wrap(choice == MANIFEST ? Manifest.parseFrom(rest) : manifest.build()));
     read();
   }
 

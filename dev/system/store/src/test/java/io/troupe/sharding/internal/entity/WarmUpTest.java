@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.entity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.node.Shortage;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
 import io.troupe.persistence.database.StateDatabase;
-import io.troupe.sharding.internal.common.DiskRoom;
+import io.troupe.sharding.internal.base.DiskRoom;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.shard.machine.records;
 
-import io.troupe.sharding.internal.common.LeaseIds;
-import io.troupe.sharding.internal.common.ProjectionIds;
+import io.troupe.sharding.internal.base.LeaseIds;
+import io.troupe.sharding.internal.base.ProjectionIds;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.rows.CallOutcome;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.shard.machine.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.base.LeaseIds;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Refused;

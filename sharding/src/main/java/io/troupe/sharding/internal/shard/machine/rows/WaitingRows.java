@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.shard.machine.rows;
 
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.internal.proto.backup.EndedDeliveries;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;

@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.shard.machine.views;
 
-import io.troupe.sharding.internal.common.RowLimits;
-import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.base.RowLimits;
+import io.troupe.sharding.internal.base.ViewKeys;
+import io.troupe.sharding.internal.base.ViewLimits;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;

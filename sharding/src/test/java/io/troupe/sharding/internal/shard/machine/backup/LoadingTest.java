@@ -16,7 +16,7 @@ import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.backup.format.MemoryTarget;
 import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
-import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.base.LeaseIds;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Erased;
 import io.troupe.sharding.internal.proto.backup.History;

@@ -5,7 +5,7 @@ import static io.troupe.sharding.internal.shard.machine.Commands.request;
 import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.common.DiskRoom;
+import io.troupe.sharding.internal.base.DiskRoom;
 import io.troupe.sharding.internal.shard.machine.OneShard;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.protocols.ring.TokenHash;
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.base.RowLimits;
 import io.troupe.sharding.internal.proto.cut.ChangeRecord;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;

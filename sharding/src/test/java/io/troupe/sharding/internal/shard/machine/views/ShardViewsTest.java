@@ -14,7 +14,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.ViewKey;
-import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.views.KeptViews;

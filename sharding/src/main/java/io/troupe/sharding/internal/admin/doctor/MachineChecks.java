@@ -1,0 +1,114 @@
+package io.troupe.sharding.internal.admin.doctor;
+
+import io.troupe.sharding.internal.base.FindingCode;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Judges whether a node's disk, limits and JVM suit production. Pure. */
+public final class MachineChecks {
+
+  private static final Pattern IN_MEMORY = Pattern.compile("tmpfs|ramfs");
+  private static final Pattern LAYER = Pattern.compile("overlay(fs)?|aufs|fuse[.]fuse-overlayfs");
+  private static final Pattern ON_NETWORK =
+      Pattern.compile("nfs\\d?|cifs|smb.*|ceph|9p|fuse[.](sshfs|glusterfs|s3fs|gcsfuse|ceph-fuse)");
+  private static final Pattern OPEN_FILES =
+      Pattern.compile("Max open files +(\\d{1,18}|unlimited)");
+
+  /** For connections, the journal, and the 1,000 tables that LevelDB keeps open. */
+  private static final long LEAST_OPEN_FILES = 4_096;
+
+  /** RocksDB keeps each table open. */
+  private static final long OPEN_FILES_OF_GIGABYTE = 30;
+
+  /** Up to this heap, the pauses of the serial collector are short, and it saves memory. */
+  private static final long SMALL_HEAP_BYTES = 256 << 20;
+
+  private static final int USABLE_CORES = 16;
+
+  private MachineChecks() {}
+
+  static boolean isLayerOfContainer(String fileSystem) {
+    return LAYER.matcher(fileSystem).matches();
+  }
+
+  public static void run(Machine machine, Results results) {
+    checkFileSystem(machine, results);
+    checkOpenFiles(machine, results);
+    if (machine.collectors().isEmpty()) {
+      results
+          .unchecked()
+          .add(
+              FindingCode.SERIAL_COLLECTOR.of(
+                  "the JVM does not tell its garbage collector",
+                  "add the module java.management to its runtime"));
+    } else if (machine.collectors().contains("MarkSweepCompact")
+        && machine.heapBytes() > SMALL_HEAP_BYTES) {
+      results
+          .findings()
+          .add(
+              FindingCode.SERIAL_COLLECTOR.of(
+                  "the JVM has the serial collector for a heap of %d MiB, whose pauses can cost the node its shards"
+                      .formatted(machine.heapBytes() >> 20),
+                  "start Java with `-XX:+UseG1GC`"));
+    }
+    if (machine.cores() > USABLE_CORES && machine.coresOfHost().orElse(0) == machine.cores()) {
+      results
+          .findings()
+          .add(
+              FindingCode.TOO_MANY_CORES.of(
+                  "the container has no CPU limit, so the JVM sizes its threads for all %d cores of the host"
+                      .formatted(machine.cores()),
+                  "start Java with `-XX:ActiveProcessorCount=4`, or with the cores that the node"
+                      + " may use, up to "
+                      + USABLE_CORES));
+    }
+  }
+
+  private static void checkFileSystem(Machine machine, Results results) {
+    FindingCode code = FindingCode.UNSAFE_FILE_SYSTEM;
+    String fix = "put `troupe.data-dir` on a local disk or a block volume";
+    machine
+        .fileSystem()
+        .ifPresentOrElse(
+            type ->
+                riskOf(type)
+                    .map(risk -> code.of("the data is on %s, %s".formatted(type, risk), fix))
+                    .ifPresent(results.findings()::add),
+            () ->
+                results.unchecked().add(code.of("the file system of the data is not known", fix)));
+  }
+
+  private static Optional<String> riskOf(String fileSystem) {
+    if (IN_MEMORY.matcher(fileSystem).matches()) {
+      return Optional.of("which loses it at a reboot");
+    } else if (isLayerOfContainer(fileSystem)) {
+      return Optional.of("the container's own layer, which goes with the container");
+    }
+    return Optional.of("a network file system, whose locks and syncs Troupe cannot rely on")
+        .filter(risk -> ON_NETWORK.matcher(fileSystem).matches());
+  }
+
+  private static void checkOpenFiles(Machine machine, Results results) {
+    long needed = LEAST_OPEN_FILES + OPEN_FILES_OF_GIGABYTE * (machine.storedBytes() >> 30);
+    String fix =
+        "raise the limit with `ulimit -n %1$d`, or `LimitNOFILE=%1$d` for systemd"
+            .formatted(Math.max(65_536, 2 * Long.highestOneBit(needed)));
+    Matcher limit = OPEN_FILES.matcher(machine.limits().orElse(""));
+    if (!limit.find()) {
+      results
+          .unchecked()
+          .add(
+              FindingCode.TOO_FEW_OPEN_FILES.of(
+                  "this system does not tell how many files the process may open", fix));
+    } else if (!limit.group(1).equals("unlimited") && Long.parseLong(limit.group(1)) < needed) {
+      results
+          .findings()
+          .add(
+              FindingCode.TOO_FEW_OPEN_FILES.of(
+                  "the process may open %s files, and may need %d"
+                      .formatted(limit.group(1), needed),
+                  fix));
+    }
+  }
+}

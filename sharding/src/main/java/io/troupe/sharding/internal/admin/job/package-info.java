@@ -1,5 +1,0 @@
-/** The one runner of long work, with the rules that all jobs share. */
-@NullMarked
-package io.troupe.sharding.internal.admin.job;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.troupe.sharding.internal.common;
-
-/** The persistence ids under which projections keep their offsets. */
-public final class ProjectionIds {
-  public static final String PREFIX = "troupe-projection|";
-
-  private ProjectionIds() {}
-}

@@ -1,5 +1,0 @@
-/** Settings, dispatchers and small functions that the other packages share. */
-@NullMarked
-package io.troupe.sharding.internal.common;
-
-import org.jspecify.annotations.NullMarked;

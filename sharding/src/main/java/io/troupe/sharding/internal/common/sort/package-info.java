@@ -1,5 +1,0 @@
-/** Sorts more entries than memory holds, also into the order of a random sample. */
-@NullMarked
-package io.troupe.sharding.internal.common.sort;
-
-import org.jspecify.annotations.NullMarked;

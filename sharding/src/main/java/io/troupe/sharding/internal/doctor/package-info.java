@@ -1,5 +1,0 @@
-/** The checks of {@code troupe doctor}: what a cluster needs in production, beyond its health. */
-@NullMarked
-package io.troupe.sharding.internal.doctor;
-
-import org.jspecify.annotations.NullMarked;

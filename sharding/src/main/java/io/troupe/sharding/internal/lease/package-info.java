@@ -1,5 +1,0 @@
-/** Keeps Pekko's leases, each as one durable state. */
-@NullMarked
-package io.troupe.sharding.internal.lease;
-
-import org.jspecify.annotations.NullMarked;

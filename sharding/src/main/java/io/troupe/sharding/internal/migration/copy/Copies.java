@@ -1,0 +1,369 @@
+package io.troupe.sharding.internal.migration.copy;
+
+import io.troupe.sharding.CopySource;
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.base.ScratchSpace;
+import io.troupe.sharding.internal.base.Steps;
+import io.troupe.sharding.internal.base.pekko.JournalClient;
+import io.troupe.sharding.internal.base.pekko.StoreContract;
+import io.troupe.sharding.internal.migration.copy.core.Copy;
+import io.troupe.sharding.internal.migration.copy.core.Counter;
+import io.troupe.sharding.internal.migration.copy.core.Destination;
+import io.troupe.sharding.internal.migration.copy.core.Refusals;
+import io.troupe.sharding.internal.migration.copy.core.Staging;
+import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
+import io.troupe.sharding.internal.migration.copy.file.ProjectionImport;
+import io.troupe.sharding.internal.migration.copy.file.RowImport;
+import io.troupe.sharding.internal.migration.copy.from.AdapterWarnings;
+import io.troupe.sharding.internal.migration.copy.from.EntityReads;
+import io.troupe.sharding.internal.migration.copy.from.PluginSource;
+import io.troupe.sharding.internal.migration.copy.from.ReadJournalEvents;
+import io.troupe.sharding.internal.migration.copy.from.SourceEvents;
+import io.troupe.sharding.internal.migration.copy.store.CopyNotes;
+import io.troupe.sharding.internal.migration.copy.store.ErasedEntities;
+import io.troupe.sharding.internal.migration.copy.store.StoreDestination;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.copy.store.StoreRows;
+import io.troupe.sharding.internal.migration.copy.store.UnmatchedIds;
+import io.troupe.sharding.internal.migration.copy.to.DestinationIndex;
+import io.troupe.sharding.internal.migration.copy.to.LookAlikes;
+import io.troupe.sharding.internal.migration.copy.to.PluginDestination;
+import io.troupe.sharding.internal.migration.copy.to.RowsLeftBehind;
+import io.troupe.sharding.internal.migration.export.ExportReader;
+import io.troupe.sharding.internal.migration.export.Scope;
+import io.troupe.sharding.internal.migration.export.StoreReader;
+import io.troupe.sharding.internal.migration.source.KnownJournal;
+import io.troupe.sharding.internal.migration.source.OtherPlugins;
+import io.troupe.sharding.internal.migration.source.QueryIndex;
+import io.troupe.sharding.internal.migration.source.SourceIndex;
+import io.troupe.sharding.internal.migration.tables.Collations;
+import io.troupe.sharding.internal.migration.tables.Tables;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.node.plugins.projection.Positions;
+import io.troupe.sharding.internal.node.plugins.projection.ProjectionStates;
+import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.proto.copy.CopiedJournal;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
+
+/**
+ * Joins sources and destinations: a file or other plugins with the store, and the store with other
+ * plugins. Each stages all records, and runs a {@link Copy}. All methods block.
+ */
+public final class Copies {
+  private final ActorSystem system;
+  private final StoreNode store;
+  private final StoreReader reader;
+  private final ScratchSpace scratch;
+
+  private final boolean leavesOutErased;
+
+  public Copies(org.apache.pekko.actor.typed.ActorSystem<?> system) {
+    this(system, false);
+  }
+
+  /**
+   * @param leavesOutErased whether the store takes nothing of an id that it has erased
+   */
+  public Copies(org.apache.pekko.actor.typed.ActorSystem<?> system, boolean leavesOutErased) {
+    this.leavesOutErased = leavesOutErased;
+    this.system = Adapter.toClassic(system);
+    this.store = StoreNode.get(system);
+    this.reader = new StoreReader(system);
+    this.scratch = ScratchSpace.read(system.settings().config());
+  }
+
+  /** Adds the records of an exported file to the store. */
+  public Copied importFrom(Path file, Job job) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw new IOException("it is a directory; " + ExportReader.NO_TABLES);
+    }
+    StoreRows storeRows = new StoreRows(store.run(), reader.shards());
+    Refusals refusals = new Refusals();
+    ErasedEntities erased =
+        new ErasedEntities(new StoreRecords(storeRows.shards()), refusals, leavesOutErased);
+    StoreDestination destination =
+        new StoreDestination(
+            system, store.run(), storeRows.shards(), "", "", /* comparesBytes= */ false, erased);
+    ProjectionImport projections =
+        new ProjectionImport(
+            destination.records(),
+            new Positions(
+                new ProjectionStates(store.shards(), store.run()),
+                Steps.of(Adapter.toTyped(system))));
+    try (Staging staging = new Staging(destination, scratch);
+        Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
+        RowImport rows =
+            new RowImport(storeRows, destination.records(), refusals, staging.directory())) {
+      Counter lines = new Counter(job::report, "checking lines", 0);
+      try (InputStream in = Files.newInputStream(file)) {
+        ExportReader.read(
+            in,
+            store.shards().maxObjectBytes(),
+            record -> {
+              boolean isLeftOut =
+                  RowRecords.includes(record) && erased.leavesOut(Scope.idOf(record));
+              if (!isLeftOut && !projections.takes(record)) {
+                staging.add(record);
+                rows.add(record);
+              }
+              lines.count();
+            });
+      }
+
+      copy.check();
+      job.beginChanges();
+      store.bootstrap().foreignNodes().noteRestored();
+      projections.hold();
+      Copied copied = rows.run(() -> copy.write(projections), job::report);
+      copied = withWarnings(copied, erased.warnings());
+      return withWarnings(copied, projections.release(copied.events() + copied.states() > 0));
+    }
+  }
+
+  /** Makes the store equal to other plugins. */
+  public Copied copyFrom(CopySource source, Job job) throws IOException {
+    StoreContract.COPIES.require(system);
+    if (source.journal().isEmpty()
+        && (source.stateStore().isEmpty() || source.snapshotStore().isPresent())) {
+      throw new Refusal("name a journal to copy from, or a state store alone");
+    }
+    Shards shards = reader.shards();
+
+    try (Tables tables = new Tables(system, source)) {
+      Copied copied = copyFrom(source, tables, shards, job);
+      TypeFilter types = new TypeFilter(source);
+      // An id without a type may have been meant for a chosen one.
+      List<String> named =
+          source.ids().stream().filter(id -> types.includes(id) || !id.contains("|")).toList();
+      copied = UnmatchedIds.addTo(copied, named, new StoreRecords(shards));
+      copied = withWarnings(copied, types.warningsOfNamedIds());
+      return withWarnings(copied, AdapterWarnings.of(system.settings().config(), source));
+    }
+  }
+
+  /** Does the same through tables that stay open, also into a store that is closed. */
+  public Copied copyFrom(CopySource source, Tables tables, Shards shards, Job job)
+      throws IOException {
+    SourceIndex index = indexOf(source, tables);
+    Optional<SourceEvents> events =
+        source
+            .journal()
+            .filter(id -> tables.events(Tables.Use.READING).isEmpty())
+            .map(id -> OtherPlugins.journalToRead(system, id))
+            .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
+    Copied copied = copyFrom(source, index, tables, events, shards, job);
+    return withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
+  }
+
+  /** Returns the index of a source, and refuses a source that would hide ids or tags. */
+  public SourceIndex indexOf(CopySource source, Tables tables) {
+    SourceIndex index = SourceIndex.of(system, source, tables);
+    KnownJournal.requireAllIds(system, source);
+    if (!index.knowsTags() && source.tags().isEmpty()) {
+      throw new Refusal(
+          "the source cannot list its tags: name all of them with --tag (CopySource.withTags), or"
+              + " say that there are none with --no-tags");
+    }
+    return index;
+  }
+
+  /** Copies the events that a read journal lists. */
+  public <J extends CurrentPersistenceIdsQuery & CurrentEventsByPersistenceIdQuery> Copied copyFrom(
+      J readJournal, Function<Object, Set<String>> tags, Job job) throws IOException {
+    StoreContract.COPIES.require(system);
+    ReadJournalEvents events = new ReadJournalEvents(system, readJournal, tags);
+    Copied copied =
+        copyFrom(
+            CopySource.empty().withJournal(events.name()),
+            QueryIndex.ofIds(system, readJournal),
+            new Tables(system, CopySource.empty()),
+            Optional.of(events),
+            Blocking.await(store.shards().open()),
+            job);
+    return new Copied(copied.ids(), copied.events(), copied.refused());
+  }
+
+  private Copied copyFrom(
+      CopySource source,
+      SourceIndex index,
+      Tables tables,
+      Optional<SourceEvents> events,
+      Shards shards,
+      Job job)
+      throws IOException {
+    String journal = source.journal().orElse("");
+    boolean comparesBytes = events.isEmpty() && !source.isOnlyChanges();
+    Refusals refusals = new Refusals();
+    StoreDestination destination =
+        new StoreDestination(
+            system,
+            store.run(),
+            shards,
+            journal,
+            source.stateStore().orElse(""),
+            comparesBytes,
+            new ErasedEntities(new StoreRecords(shards), refusals, leavesOutErased));
+    StoreRecords records = destination.records();
+    TypeFilter types = new TypeFilter(source);
+
+    CopyNotes notes = new CopyNotes(records, journal, types);
+    try (Staging staging = new Staging(destination, scratch);
+        Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace())) {
+      EntityReads reads =
+          new EntityReads(
+              system, source, events, tables, staging.spool(), store.shards().maxObjectBytes());
+      List<String> warnings =
+          new PluginSource(
+                  source,
+                  index,
+                  Collations.of(tables),
+                  reads,
+                  records,
+                  staging,
+                  refusals,
+                  job,
+                  notes)
+              .stage();
+      copy.check();
+      Copied copied = withWarnings(withWarnings(copy.write(), warnings), destination.warnings());
+      List<String> feeds = index.feeds();
+      boolean hasUntagged = copy.hasEventsWithoutRows() && !feeds.contains(SourceIndex.ALL_EVENTS);
+      return feeds.isEmpty() && types.isAll()
+          ? copied
+          : withWarnings(copied, notes.save(Optional.of(copied), hasUntagged, store.run()));
+    }
+  }
+
+  private static Copied withWarnings(Copied copied, List<String> more) {
+    return new Copied(
+        copied.ids(),
+        copied.events(),
+        copied.snapshots(),
+        copied.states(),
+        copied.refused(),
+        copied.sends(),
+        copied.timers(),
+        copied.keys(),
+        Stream.concat(copied.warnings().stream(), more.stream()).toList());
+  }
+
+  /** Returns the offset of each tag's last event in a journal, at the end of the last copy. */
+  public static SortedMap<String, Offset> offsetsIn(StateRecord notes, String journal) {
+    SortedMap<String, Offset> offsets = new TreeMap<>();
+    CopiedJournal noted =
+        CopiedOffsets.journalsIn(notes)
+            .getJournalsOrDefault(journal, CopiedJournal.getDefaultInstance());
+    CopyNotes.endsIn(noted).forEach((tag, end) -> offsets.put(tag, CopiedOffsets.decode(end)));
+    return offsets;
+  }
+
+  /** Copies the store into other plugins. */
+  public Copied copyTo(CopySource plugins, boolean leaveSendsAndTimers, Job job)
+      throws IOException {
+    StoreContract.COPIES.require(system);
+    StoreRecords records = new StoreRecords(reader.shards());
+    try (Tables tables = new Tables(system, plugins);
+        PluginDestination destination =
+            new PluginDestination(system, plugins, tables, records, /* comparesWriters= */ false)) {
+      Copied copied =
+          reader.onLatestCut(() -> {
+            RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
+            DestinationIndex index = new DestinationIndex(system, plugins);
+            Copied written =
+                copyTo(
+                    plugins,
+                    destination,
+                    destination.collations(),
+                    index,
+                    rows,
+                    new Refusals(),
+                    job);
+            return withWarnings(written, index.noteOffsets(records, store.run(), job));
+          });
+      return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
+    }
+  }
+
+  /**
+   * Copies all but the ids that are refused already, and leaves the store's notes of offsets alone.
+   */
+  public void copyTo(
+      CopySource plugins,
+      Destination destination,
+      Collations collations,
+      Refusals refusals,
+      Job job)
+      throws IOException {
+    RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), /* mayWait= */ true);
+    reader.onLatestCut(() ->
+        copyTo(
+            plugins,
+            destination,
+            collations,
+            new DestinationIndex(system, plugins),
+            rows,
+            refusals,
+            job));
+  }
+
+  private Copied copyTo(
+      CopySource plugins,
+      Destination destination,
+      Collations collations,
+      DestinationIndex index,
+      RowsLeftBehind rows,
+      Refusals refusals,
+      Job job)
+      throws IOException {
+    TypeFilter types = new TypeFilter(plugins);
+
+    try (Staging staging = new Staging(destination, scratch);
+        Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
+        LookAlikes alike = new LookAlikes(collations, staging)) {
+      reader.read(
+          Scope.ALL,
+          record -> {
+            if (!OwnStates.include(record.getState().getPersistenceId())) {
+              rows.add(record);
+              index.add(record);
+              if (types.includes(Scope.idOf(record))) {
+                types.meet(Scope.idOf(record));
+                alike.add(record);
+                staging.add(record);
+              }
+            }
+          },
+          job::report);
+      types.requireAllMet();
+      rows.requireNoneWaiting();
+      index.listInto(staging.ids());
+      List<String> ofTags = index.requireNoSharedTag(job);
+      List<String> ofSpellings = alike.refuse(refusals);
+      copy.check();
+      Copied copied = withWarnings(withWarnings(copy.write(), rows.warnings()), ofTags);
+      return withWarnings(copied, ofSpellings);
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.troupe.sharding.internal.migration.copy.core;
+
+import io.troupe.sharding.internal.proto.export.StagedId;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import java.util.Comparator;
+import java.util.stream.IntStream;
+
+/** Gives the events of one id the tags and the order that a scan of the source has found. */
+final class EventRows {
+  private final StagedId.Builder staged;
+
+  /** The rows, by the number of their event. */
+  private final int[] rows;
+
+  private int next;
+
+  EventRows(StagedId.Builder staged) {
+    this.staged = staged;
+    this.rows =
+        IntStream.range(0, staged.getRowNumbersCount())
+            .boxed()
+            .sorted(Comparator.comparingLong(staged::getRowNumbers))
+            .mapToInt(Integer::intValue)
+            .toArray();
+  }
+
+  /** Returns whether the scan has found this event. Call it by ascending number. */
+  boolean complete(EventRecord.Builder record) {
+    long number = record.getEvent().getSequenceNr();
+    boolean isFound = false;
+    for (; next < rows.length && staged.getRowNumbers(rows[next]) <= number; next++) {
+      if (staged.getRowNumbers(rows[next]) == number) {
+        isFound = true;
+        String tag = staged.getRowTags(rows[next]);
+        if (!tag.isEmpty() && !record.getEvent().getTagsList().contains(tag)) {
+          record.getEventBuilder().addTags(tag);
+        }
+        if (staged.getRowOrders(rows[next]) > 0) {
+          record.setOffset(staged.getRowOrders(rows[next]));
+        }
+      }
+    }
+    return isFound;
+  }
+}

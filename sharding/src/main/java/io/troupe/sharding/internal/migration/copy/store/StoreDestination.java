@@ -1,0 +1,323 @@
+package io.troupe.sharding.internal.migration.copy.store;
+
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.migration.copy.core.Destination;
+import io.troupe.sharding.internal.migration.copy.core.Entity;
+import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
+import io.troupe.sharding.internal.migration.copy.core.Refusals;
+import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.export.StagedId;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
+import io.troupe.sharding.internal.proto.store.Done;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.ListedMend;
+import io.troupe.sharding.internal.proto.store.SaveSnapshot;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
+import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorSystem;
+
+/**
+ * The running store as the destination of a copy or an import. Events get new offsets, and reach
+ * live queries and backups.
+ *
+ * <p>It deletes or replaces only with evidence that nothing of this store's own is lost: either the
+ * source has the last event that the id has here, or all events here came from that source.
+ */
+public final class StoreDestination implements Destination {
+  private final NodeRun run;
+  private final StoreRecords store;
+  private final StoredObjects objects;
+  private final StoreStates states;
+  private final RememberedEntities remembered;
+  private final long source;
+  private final boolean isImport;
+  private final ChangedBytes changed;
+  private final ErasedEntities erased;
+  private final boolean comparesBytes;
+
+  /**
+   * @param journal the plugin id of the source's journal; empty for files
+   * @param stateStore that of its state store
+   * @param comparesBytes whether the source gives the stored bytes of all its events
+   */
+  public StoreDestination(
+      ActorSystem system,
+      NodeRun run,
+      Shards shards,
+      String journal,
+      String stateStore,
+      boolean comparesBytes,
+      ErasedEntities erased) {
+    this.erased = erased;
+    this.run = run;
+    this.store = new StoreRecords(shards);
+    this.objects = new StoredObjects(system);
+    this.states = new StoreStates(store, objects, stateStore);
+    this.remembered = new RememberedEntities(store, objects);
+    this.source = IdHashes.of(journal).asReadOnlyByteBuffer().getLong() | 1;
+    this.isImport = journal.isEmpty();
+    this.changed = new ChangedBytes(store);
+    this.comparesBytes = comparesBytes;
+  }
+
+  /** Returns sentences that say what the checks have found, and what no copy can change. */
+  public List<String> warnings() {
+    return Stream.concat(changed.warnings().stream(), erased.warnings().stream()).toList();
+  }
+
+  public StoreRecords records() {
+    return store;
+  }
+
+  @Override
+  public boolean takes(BackupRecord record) {
+    return !RowRecords.includes(record); // a RowImport takes those
+  }
+
+  @Override
+  public long check(Entity entity) {
+    if (erased.leavesOut(entity)) {
+      return 0;
+    }
+    StagedId.Builder staged = entity.staged();
+    boolean asks =
+        staged.hasHistory() || staged.getSnapshotsCount() > 0 || staged.getIsJournalRead();
+    Done here =
+        asks && !staged.getIsNew() ? store.describe(entity.id()) : Done.getDefaultInstance();
+    if (staged.getIsJournalRead()
+        && !staged.getIsSnapshotStoreRead()
+        && entity.history().getDeletedTo() > here.getNewest()) {
+      throw new RefusedIdException("its first events were deleted: name the snapshot store, too");
+    }
+    if (here.getNewest() > 0 && staged.hasHistory()) {
+      checkEvents(entity, here);
+      requireKeepsMend(entity, here);
+      if (comparesBytes) {
+        changed.compare(entity, here.getNewest());
+      }
+    } else if (here.getNewest() > 0) {
+      checkWithoutEvents(entity, here);
+    }
+    if (!staged.getIsSnapshotStoreRead()) {
+      entity.snapshots().forEach(snapshot -> requireNoOther(entity.id(), snapshot));
+    }
+    states.check(entity);
+    remembered.noteBefore(entity);
+    return here.getNewest();
+  }
+
+  /** That a source is silent about an id is no evidence that the id should go. */
+  private void checkWithoutEvents(Entity entity, Done here) {
+    if (entity.newestSnapshot() >= 0) {
+      throw new RefusedIdException(
+          "the destination has events, to which the snapshot may not belong");
+    } else if (entity.staged().getIsJournalRead() && here.getCopiedFrom() == source) {
+      throw new RefusedIdException(
+          "an earlier copy has brought it, and the source has nothing of it any more: remove it"
+              + " here with `troupe erase TYPE ID`");
+    }
+    entity.staged().setIsSnapshotStoreRead(false); // so that it keeps its snapshots
+  }
+
+  private void checkEvents(Entity entity, Done here) {
+    History history = entity.history();
+    long stored = here.getNewest();
+    long common = Math.min(stored, history.getHighest());
+    if (stored > history.getHighest() && entity.staged().getIsJournalRead()) {
+      throw new RefusedIdException(
+          "the store has more events than the source: they end with number " + stored);
+    } else if (common > history.getDeletedTo()) {
+      requireSame(entity, common);
+    } else if (here.getCopiedFrom() != source
+        && (stored < history.getDeletedTo()
+            || !store.events(entity.id(), 1, history.getDeletedTo()).isEmpty())) {
+      throw new RefusedIdException(
+          "the store has events that cannot be compared, as the source has deleted them");
+    }
+    if (entity.staged().getIsSnapshotStoreRead() && here.getDeletedTo() > history.getDeletedTo()) {
+      throw new RefusedIdException(
+          "the store has deleted its events up to number %d, and the source has not"
+              .formatted(here.getDeletedTo()));
+    }
+    if (stored < history.getHighest()) {
+      requireNothingWaiting(entity.id());
+    }
+  }
+
+  /** A snapshot of later events has the newer state, but must take back what our mends did. */
+  private void requireKeepsMend(Entity entity, Done here) {
+    boolean replaces = entity.staged().getIsSnapshotStoreRead();
+    long number = entity.newestSnapshot();
+    if (number < 0 && !replaces) {
+      return;
+    }
+    Snapshot none = Snapshot.getDefaultInstance();
+    Snapshot ours = store.snapshotFrom(entity.id(), 0).orElse(none);
+    Snapshot theirs = entity.snapshots().reduce(none, (older, newer) -> newer);
+    if (number > here.getNewest()) {
+      if (!hasMendsOf(ours, theirs)) {
+        throw new RefusedIdException(
+            "it was mended here, and the source's later snapshot does not list that mend: leave it"
+                + " out, bring only its events, or undo the mend");
+      }
+    } else if ((replaces ? !ours.equals(theirs) : number > ours.getSequenceNr())
+        && (!hasMendsOf(ours, theirs) || store.hasMendedSnapshots(entity.id()))
+        && !(ours.hasState() && theirs.hasState() && areSame(entity, ours, theirs))) {
+      throw new RefusedIdException(
+          "it was mended here, and the source's snapshots would undo that: leave it out, or undo"
+              + " the mend");
+    }
+  }
+
+  /** Of a mend that is not listed, only the place can be compared. */
+  private static boolean hasMendsOf(Snapshot ours, Snapshot theirs) {
+    return ours.getMendedAt() <= theirs.getMendedAt()
+        && (theirs.getMendsCount() == 0
+            || ours.getMendsList().stream()
+                .filter(ListedMend::hasTo)
+                .allMatch(mend ->
+                    theirs.getMendsList().stream()
+                        .anyMatch(it -> it.getTo() <= mend.getTo() && it.getAt() >= mend.getAt())));
+  }
+
+  private void requireSame(Entity entity, long number) {
+    Optional<Event> theirs = entity.event(number).map(EventRecord::getEvent);
+    if (theirs.isEmpty()) {
+      throw new RefusedIdException(
+          "the destination has other events: they end with number " + number);
+    }
+    Predicate<Event> isSame =
+        entity.staged().getIsJournalRead() // other journals set timestamps of their own
+            ? ours ->
+                ours.getManifest().equals(theirs.get().getManifest())
+                    && objects.areSameSerialized(ours.getEvent(), theirs.get().getEvent())
+            : theirs.get()::equals;
+    if (store.events(entity.id(), number, number).stream()
+        .map(EventRecord::getEvent)
+        .noneMatch(isSame)) {
+      throw new RefusedIdException(
+          "the destination has other events: its event " + number + " differs, or is deleted");
+    }
+  }
+
+  private void requireNothingWaiting(String id) {
+    new StoreRows(run, store.shards())
+        .read(
+            id,
+            page -> {
+              if (page.stream().anyMatch(delivery -> delivery.getHeld() == 0)) {
+                throw new RefusedIdException(
+                    "the store has some of its events, and sends or timers that the later events"
+                        + " may have ended");
+              }
+            });
+  }
+
+  private void requireNoOther(String id, Snapshot snapshot) {
+    if (store
+        .snapshotFrom(id, snapshot.getSequenceNr())
+        .filter(ours -> ours.getSequenceNr() == snapshot.getSequenceNr())
+        .filter(ours -> !ours.getState().equals(snapshot.getState()))
+        .isPresent()) {
+      throw new RefusedIdException(
+          "the store has another snapshot with number " + snapshot.getSequenceNr());
+    }
+  }
+
+  @Override
+  public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
+    return new StoreAppender(store, run, source, isImport, tasks, refusals, written.events());
+  }
+
+  /** Snapshots come before deletions, so that an id can recover whenever the copy is killed. */
+  @Override
+  public void finish(Entity entity, Written written) {
+    String id = entity.id();
+    History history = entity.history();
+    StagedId.Builder staged = entity.staged();
+    if (history.getDeletedTo() == history.getHighest()
+        && staged.getStored() < history.getHighest()) {
+      StoreAppender.write(
+          store, source, StoreAppender.begin(id, history.getHighest(), history).build());
+    }
+    remembered.write(entity);
+    if (staged.getIsSnapshotStoreRead()) {
+      replaceSnapshots(entity, written);
+    } else {
+      entity
+          .snapshots()
+          .filter(snapshot -> store.snapshotFrom(id, snapshot.getSequenceNr()).isEmpty())
+          .forEachOrdered(snapshot -> save(id, snapshot, written));
+    }
+    if (staged.getIsSnapshotStoreRead() && staged.getStored() > 0 && history.getDeletedTo() > 0) {
+      deleteEvents(id, history.getDeletedTo());
+    }
+    written.states().add(states.write(entity) ? 1 : 0);
+  }
+
+  private void deleteEvents(String id, long to) {
+    if (store.describe(id).getDeletedTo() < to) {
+      store.write(
+          id,
+          Command.newBuilder()
+              .setDeleteEvents(DeleteEvents.newBuilder().setPersistenceId(id).setTo(to)));
+    }
+  }
+
+  /** Leaves the id with the source's newest snapshot alone. */
+  private void replaceSnapshots(Entity entity, Written written) {
+    String id = entity.id();
+    Optional<Snapshot> theirs = entity.snapshots().findFirst();
+    if (theirs.isEmpty() && entity.staged().getStored() == 0) {
+      return;
+    }
+    Optional<Snapshot> ours = store.snapshotFrom(id, 0);
+    if (ours.isPresent() && theirs.isPresent() && areSame(entity, ours.get(), theirs.get())) {
+      return;
+    }
+    theirs.ifPresent(snapshot -> save(id, snapshot, written));
+    long kept = entity.newestSnapshot();
+    if (ours.isPresent() && kept > 0) {
+      deleteSnapshots(id, 0, kept - 1);
+    }
+    if (ours.isPresent() && ours.get().getSequenceNr() > kept) {
+      deleteSnapshots(id, kept + 1, Long.MAX_VALUE);
+    }
+  }
+
+  private boolean areSame(Entity entity, Snapshot one, Snapshot other) {
+    return one.getSequenceNr() == other.getSequenceNr()
+        && (entity.staged().getIsSnapshotExact()
+            ? one.getState().equals(other.getState())
+                && one.getMetadata().equals(other.getMetadata())
+            : objects.areSameSerialized(one.getState(), other.getState()));
+  }
+
+  private void save(String id, Snapshot snapshot, Written written) {
+    store.write(
+        id,
+        Command.newBuilder()
+            .setSaveSnapshot(SaveSnapshot.newBuilder().setPersistenceId(id).setSnapshot(snapshot)));
+    written.snapshots().increment();
+  }
+
+  private void deleteSnapshots(String id, long first, long last) {
+    DeleteSnapshots.Builder delete =
+        DeleteSnapshots.newBuilder()
+            .setPersistenceId(id)
+            .setCriteria(StoreRecords.between(first, last));
+    store.write(id, Command.newBuilder().setDeleteSnapshots(delete));
+  }
+}

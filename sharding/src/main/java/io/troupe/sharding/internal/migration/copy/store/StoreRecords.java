@@ -1,0 +1,239 @@
+package io.troupe.sharding.internal.migration.copy.store;
+
+import io.troupe.actors.spi.Pace;
+import io.troupe.actors.spi.Stages;
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.plugins.journal.Results;
+import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Criteria;
+import io.troupe.sharding.internal.proto.store.Done;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.MendStatus;
+import io.troupe.sharding.internal.proto.store.Page;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.proto.store.ReadIds;
+import io.troupe.sharding.internal.proto.store.ReadMendStatus;
+import io.troupe.sharding.internal.proto.store.ReadNewest;
+import io.troupe.sharding.internal.proto.store.ReadSnapshot;
+import io.troupe.sharding.internal.proto.store.ReadState;
+import io.troupe.sharding.internal.proto.store.ReadStateIds;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.Parser;
+
+/** Reads and writes the records of the running store, one id at a time. All methods block. */
+public record StoreRecords(Shards shards) {
+  public Pace pace() {
+    return shards.all().getFirst().pace();
+  }
+
+  public Done describe(String id) {
+    Reply reply =
+        Blocking.await(
+            shards
+                .of(id)
+                .newest(
+                    ReadNewest.newBuilder()
+                        .setPersistenceId(id)
+                        .setIsForCopy(true)
+                        .setAsksForErasures(true)));
+    return reply.getDone().toBuilder().setNewest(Results.newest(reply)).build();
+  }
+
+  /** Returns one page of events. Both bounds are inclusive. */
+  public List<EventRecord> events(String id, long from, long to) {
+    ReadEvents.Builder events =
+        ReadEvents.newBuilder().setPersistenceId(id).setFrom(from).setTo(to);
+    return read(shards.of(id), Query.newBuilder().setEvents(events)).getItemsList().stream()
+        .map(item -> parse(item, EventRecord.parser()))
+        .toList();
+  }
+
+  /** Returns the newest snapshot with this number or a higher one. */
+  public Optional<Snapshot> snapshotFrom(String id, long number) {
+    ReadSnapshot.Builder newest =
+        ReadSnapshot.newBuilder().setPersistenceId(id).setCriteria(between(number, Long.MAX_VALUE));
+    return first(id, Query.newBuilder().setSnapshot(newest))
+        .map(item -> parse(item, Snapshot.parser()));
+  }
+
+  /** Returns whether a mend in this store has replaced snapshots of an id, and was not undone. */
+  boolean hasMendedSnapshots(String id) {
+    ReadMendStatus.Builder status = ReadMendStatus.newBuilder().setPersistenceId(id);
+    return first(id, Query.newBuilder().setMendStatus(status))
+        .filter(item -> parse(item, MendStatus.parser()).getLast().hasDropFrom())
+        .isPresent();
+  }
+
+  static Criteria.Builder between(long first, long last) {
+    return Criteria.newBuilder()
+        .setMinSequenceNr(first)
+        .setMaxSequenceNr(last)
+        .setMaxTimestamp(Long.MAX_VALUE);
+  }
+
+  /** Returns the state, which may be a deleted one. */
+  public Optional<StateRecord> state(String id) {
+    return first(id, Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)))
+        .map(StateStorage::parse);
+  }
+
+  /** Lists the ids that have or had events. */
+  public void listEvents(Consumer<String> each) {
+    eventIds().forEach(each);
+  }
+
+  /** Lists the ids of the states that are not deleted. */
+  public void listStates(Consumer<String> each) {
+    stateIds().forEach(each);
+  }
+
+  /** Returns whether either list has an id. */
+  public boolean hasAnyId() {
+    return eventIds().findAny().isPresent() || stateIds().findAny().isPresent();
+  }
+
+  private Stream<String> eventIds() {
+    return list(last -> Query.newBuilder().setIds(ReadIds.newBuilder().setAfter(last.getNumber())))
+        .map(Item::getPersistenceId);
+  }
+
+  private Stream<String> stateIds() {
+    return list(last ->
+            Query.newBuilder()
+                .setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')))
+        .filter(item -> item.getNumber() > 0 && !OwnStates.include(item.getPersistenceId()))
+        .map(Item::getPersistenceId);
+  }
+
+  /** Reads one shard after the other, a page at a time. */
+  private Stream<Item> list(Function<Item, Query.Builder> after) {
+    return shards.all().stream()
+        .mapMulti((shard, each) -> {
+          Item last = Item.getDefaultInstance();
+          Page page;
+          do {
+            page = read(shard, after.apply(last));
+            for (Item item : page.getItemsList()) {
+              each.accept(item);
+              last = item;
+            }
+          } while (!page.getIsEnd());
+        });
+  }
+
+  private Optional<Item> first(String id, Query.Builder query) {
+    return read(shards.of(id), query).getItemsList().stream().findFirst();
+  }
+
+  private static Page read(Shard shard, Query.Builder query) {
+    return Blocking.await(shard.read(query.build()));
+  }
+
+  /** Returns the shard whose offsets are furthest ahead. */
+  Shard furthestShard() {
+    List<Shard> all = shards.all();
+    List<Long> passed = Blocking.await(Stages.all(all.stream().map(Shard::passedOffset)));
+    return all.get(passed.indexOf(Collections.max(passed)));
+  }
+
+  /** Passes on the id of each event with a tag after an offset. */
+  void listTagged(String tag, long after, Consumer<String> each) {
+    LongFunction<Query.Builder> from =
+        offset ->
+            Query.newBuilder()
+                .setByOffset(
+                    ReadByOffset.newBuilder().setTag(tag).setAfter(offset).setTo(Long.MAX_VALUE));
+    List<Shard> all = shards.all();
+    List<Boolean> areEmpty =
+        Blocking.await(
+            Stages.all(
+                all.stream()
+                    .map(shard ->
+                        shard
+                            .read(from.apply(after).build())
+                            .thenApply(page -> page.getIsEnd() && page.getItemsCount() == 0))));
+    for (int shard = 0; shard < all.size(); shard++) {
+      Page page = Page.newBuilder().setCompleteTo(after).setIsEnd(areEmpty.get(shard)).build();
+      while (!page.getIsEnd()) {
+        page = read(all.get(shard), from.apply(page.getCompleteTo()));
+        page.getItemsList().forEach(item -> each.accept(item.getPersistenceId()));
+      }
+    }
+  }
+
+  /**
+   * Returns whether an event with a tag lies between two offsets, of which the second is inclusive.
+   */
+  public boolean hasTagged(String tag, long after, long to) {
+    LongFunction<Query.Builder> from =
+        offset ->
+            Query.newBuilder()
+                .setByOffset(ReadByOffset.newBuilder().setTag(tag).setAfter(offset).setTo(to));
+    List<Shard> all = shards.all();
+    List<Page> first =
+        Blocking.await(
+            Stages.all(all.stream().map(shard -> shard.read(from.apply(after).build()))));
+    for (int shard = 0; shard < all.size(); shard++) {
+      Page page = first.get(shard);
+      while (page.getItemsCount() == 0 && !page.getIsEnd()) {
+        page = read(all.get(shard), from.apply(page.getCompleteTo()));
+      }
+      if (page.getItemsCount() > 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns an offset that no stored event exceeds, and that all later ones do. */
+  public long passAll() {
+    List<Shard> all = shards.all();
+    long passed =
+        Collections.max(Blocking.await(Stages.all(all.stream().map(Shard::passedOffset))));
+    all.stream().map(shard -> shard.pass(passed)).toList().forEach(Blocking::await);
+    return passed;
+  }
+
+  public Reply tryWrite(String id, Command.Builder command) {
+    return Blocking.await(shards.of(id).write(command.build()));
+  }
+
+  public void write(String id, Command.Builder command) {
+    require(tryWrite(id, command));
+  }
+
+  public static void require(Reply reply) {
+    if (reply.hasRefused()) {
+      throw new RefusedIdException(
+          "it was in use during the import: " + reply.getRefused().getMessage());
+    }
+  }
+
+  private static <M> M parse(Item item, Parser<M> parser) {
+    try {
+      return parser.parseFrom(item.getBytes());
+    } catch (InvalidProtocolBufferException e) {
+      throw new JournalException.Damaged(
+          "a record of " + item.getPersistenceId() + " is not readable", e);
+    }
+  }
+}

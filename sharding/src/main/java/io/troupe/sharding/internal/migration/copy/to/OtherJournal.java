@@ -1,0 +1,200 @@
+package io.troupe.sharding.internal.migration.copy.to;
+
+import io.troupe.sharding.internal.base.pekko.JournalClient;
+import io.troupe.sharding.internal.migration.copy.core.Entity;
+import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
+import io.troupe.sharding.internal.migration.source.KnownJournal;
+import io.troupe.sharding.internal.migration.source.OtherPlugins;
+import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.PersistentRepr;
+import org.apache.pekko.persistence.journal.Tagged;
+
+/**
+ * The journal of another plugin. Stored events have been through their adapters already, so the
+ * journal's own must not get them: they look at the class of a payload, and {@link Tagged} hides
+ * it.
+ */
+final class OtherJournal implements Targets.Journal {
+  private static final String PLACEHOLDER = "deleted";
+
+  private final JournalClient journal;
+  private final StoredObjects objects;
+  private final boolean comparesWriters;
+  private final boolean isCassandra;
+  private final StandIns standIns;
+
+  OtherJournal(
+      ActorSystem system, String pluginId, StoredObjects objects, boolean comparesWriters) {
+    this.comparesWriters = comparesWriters;
+    this.journal = new JournalClient(system, pluginId, OtherPlugins.TIMEOUT);
+    this.objects = objects;
+    this.isCassandra = KnownJournal.CASSANDRA.is(system, pluginId);
+    this.standIns = new StandIns(journal);
+    if (journal.adaptsWrites(Tagged.class)) {
+      throw new IllegalArgumentException(
+          "an event adapter would change all events a second time: for the copy, remove the"
+              + " binding to a class as general as Object or Serializable from "
+              + pluginId
+              + ".event-adapter-bindings");
+    }
+  }
+
+  /** Returns what a recovery makes of an event. */
+  private List<Object> replayOf(String id, EventRecord record) {
+    PersistentRepr event = objects.event(id, record);
+    return StoredObjects.orRefuse(
+        "event " + event.sequenceNr(), () -> journal.adaptForReading(event));
+  }
+
+  @Override
+  public long highest(String id) {
+    return Blocking.await(journal.highest(id));
+  }
+
+  /** Counts the events for which a recovery gets anything. */
+  @Override
+  public long countExpected(Entity entity) {
+    String id = entity.id();
+    return entity.events(0).filter(event -> !replayOf(id, event).isEmpty()).count();
+  }
+
+  @Override
+  public boolean has(String id, EventRecord record) {
+    long number = record.getEvent().getSequenceNr();
+    List<Object> wanted = replayOf(id, record);
+    List<Object> found = new ArrayList<>();
+    Blocking.await(
+        journal.replay(
+            id,
+            number,
+            number,
+            senderFor(id),
+            event -> {
+              if (!comparesWriters || record.getWriter().equals(event.writerUuid())) {
+                found.add(event.payload());
+              }
+            }));
+    return found.size() == wanted.size()
+        && IntStream.range(0, found.size())
+            .allMatch(at -> objects.areSame(wanted.get(at), found.get(at)));
+  }
+
+  @Override
+  public void append(String id, List<EventRecord> records) {
+    List<PersistentRepr> events = new ArrayList<>();
+    for (EventRecord record : records) {
+      events.add(withTags(objects.event(id, record), Set.copyOf(record.getEvent().getTagsList())));
+    }
+    if (isCassandra && !standIns.beginWrite(id)) {
+      recoverInCassandra(id, records.getFirst().getPrevious());
+    }
+    write(events);
+    standIns.endWrite(id);
+  }
+
+  private Optional<ActorRef> senderFor(String id) {
+    return isCassandra ? Optional.of(standIns.of(id)) : Optional.empty();
+  }
+
+  /**
+   * Recovers an id, so that the plugin numbers the tags of its next events.
+   *
+   * @param previous the number before those events; any that the journal lacks up to it are deleted
+   */
+  private void recoverInCassandra(String id, long previous) {
+    skipInCassandra(id, previous);
+    Blocking.await(journal.replay(id, previous + 1, Long.MAX_VALUE, senderFor(id), event -> {}));
+  }
+
+  /** The plugin lists only ids that have had an event 1, and finds no event beyond a gap. */
+  private void skipInCassandra(String id, long deletedTo) {
+    long stored = deletedTo == 0 ? 0 : highest(id);
+    if (stored < deletedTo) {
+      if (stored == 0) {
+        appendPlaceholder(id, 1);
+      }
+      Blocking.await(journal.deleteTo(id, deletedTo));
+    }
+  }
+
+  /** A journal learns a sequence number only from an event, which {@link #finish} then deletes. */
+  private void appendPlaceholder(String id, long number) {
+    String writer = UUID.randomUUID().toString();
+    write(
+        List.of(
+            withTags(
+                PersistentRepr.apply(
+                    PLACEHOLDER, number, id, "", false, ActorRef.noSender(), writer),
+                Set.of())));
+  }
+
+  private PersistentRepr withTags(PersistentRepr event, Set<String> tags) {
+    return tags.isEmpty() && !journal.adaptsWrites(event.payload().getClass())
+        ? event
+        : event.withPayload(new Tagged(event.payload(), tags));
+  }
+
+  private void write(List<PersistentRepr> events) {
+    Blocking.await(journal.write(events))
+        .ifPresent(why -> {
+          throw new RefusedIdException(
+              "the journal rejects its event " + events.getFirst().sequenceNr() + ": " + why);
+        });
+  }
+
+  @Override
+  public void delete(History history) {
+    String id = history.getPersistenceId();
+    if (isCassandra) {
+      skipInCassandra(id, history.getDeletedTo());
+    }
+    if (history.getDeletedTo() == history.getHighest() && highest(id) < history.getHighest()) {
+      appendPlaceholder(id, history.getHighest());
+    }
+    if (history.getDeletedTo() > 0) {
+      Targets.requireHighest(history, highest(id));
+      Blocking.await(journal.deleteTo(id, history.getDeletedTo()));
+    }
+  }
+
+  /** Deletes what is deleted here, and counts what a recovery gets. */
+  @Override
+  public void finish(History history, long replayed) {
+    delete(history);
+    String id = history.getPersistenceId();
+    long[] last = {0};
+    long[] count = {0};
+    long stored =
+        Blocking.await(
+            journal.replay(
+                id,
+                1,
+                Long.MAX_VALUE,
+                senderFor(id),
+                event -> {
+                  count[0] += event.sequenceNr() == last[0] ? 0 : 1; // an adapter may split it
+                  last[0] = event.sequenceNr();
+                }));
+    Targets.requireHighest(history, stored);
+    if (count[0] != replayed) {
+      throw new RefusedIdException(
+          "the journal replays " + count[0] + " events instead of " + replayed);
+    }
+  }
+
+  @Override
+  public void close() {
+    standIns.close();
+  }
+}

@@ -1,0 +1,92 @@
+package io.troupe.sharding.internal.migration.rehearsal;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.CopySource;
+import io.troupe.sharding.internal.base.pekko.JournalClient;
+import io.troupe.sharding.internal.base.pekko.SnapshotClient;
+import io.troupe.sharding.internal.base.pekko.TrialRecovery;
+import io.troupe.sharding.internal.base.pekko.TrialRecovery.Plugin;
+import io.troupe.sharding.internal.base.pekko.TrialRecovery.Recovered;
+import io.troupe.sharding.internal.migration.source.OtherPlugins;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.SelectedSnapshot;
+
+/**
+ * Recovers an id without its behavior, as for a classic actor. Its state is what such an actor
+ * would get: the newest snapshot, and the later events as the journal's adapters give them.
+ */
+final class StoredRecovery {
+  /** Of a longer replay, the earlier events are only counted. */
+  private static final int MAX_EVENTS = 10_000;
+
+  private static final Plugin DEFAULT = new Plugin("", Optional.empty());
+
+  private record Replay(Optional<Object> snapshot, long eventCount, List<Object> events) {}
+
+  private final ActorSystem system;
+  private final CopySource source;
+  private final TrialRecovery.Stores stores;
+
+  StoredRecovery(ActorSystem system, CopySource source, TrialRecovery.Stores stores) {
+    this.system = system;
+    this.source = source;
+    this.stores = stores;
+  }
+
+  CompletionStage<Recovered> run(String id) {
+    if (source.journal().isEmpty()) {
+      return state(id);
+    }
+    Plugin snapshots = stores.snapshotStore(DEFAULT);
+    return new SnapshotClient(system, snapshots.id(), settingsOf(snapshots), OtherPlugins.TIMEOUT)
+        .newest(id, Long.MAX_VALUE)
+        .thenCompose(snapshot -> replay(id, snapshot))
+        .thenCompose(replayed ->
+            replayed.number() == 0 && source.stateStore().isPresent()
+                ? state(id).thenApply(state -> state.number() == 0 ? replayed : state)
+                : CompletableFuture.completedStage(replayed));
+  }
+
+  private CompletionStage<Recovered> replay(String id, Optional<SelectedSnapshot> snapshot) {
+    Plugin journal = stores.journal(DEFAULT, DEFAULT);
+    long after = snapshot.map(it -> it.metadata().sequenceNr()).orElse(0L);
+    Deque<Object> events = new ArrayDeque<>();
+    long[] count = {0};
+    return new JournalClient(system, journal.id(), settingsOf(journal), OtherPlugins.TIMEOUT)
+        .replay(
+            id,
+            after + 1,
+            Long.MAX_VALUE,
+            Optional.empty(),
+            event -> {
+              events.add(event.payload());
+              if (++count[0] > MAX_EVENTS) {
+                events.remove();
+              }
+            })
+        .thenApply(highest ->
+            new Recovered(
+                new Replay(snapshot.map(SelectedSnapshot::snapshot), count[0], List.copyOf(events)),
+                "sequence number",
+                Math.max(highest, after)));
+  }
+
+  private CompletionStage<Recovered> state(String id) {
+    return stores
+        .state(id)
+        .thenApply(found ->
+            new Recovered(
+                found.value(), "revision", found.value().isEmpty() ? 0 : found.revision()));
+  }
+
+  private static Config settingsOf(Plugin plugin) {
+    return plugin.config().orElse(ConfigFactory.empty());
+  }
+}

@@ -1,7 +1,0 @@
-/**
- * The steps of every copy: records are staged in temporary files, checked, and written in order.
- */
-@NullMarked
-package io.troupe.sharding.internal.mover.copy.core;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Imports what only an exported file has: keys, sends, timers and the offsets of projections. */
-@NullMarked
-package io.troupe.sharding.internal.mover.copy.file;
-
-import org.jspecify.annotations.NullMarked;

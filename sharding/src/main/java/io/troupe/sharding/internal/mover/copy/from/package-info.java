@@ -1,5 +1,0 @@
-/** Other plugins as the source of a copy. */
-@NullMarked
-package io.troupe.sharding.internal.mover.copy.from;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The running store, as a copy reads and writes it. */
-@NullMarked
-package io.troupe.sharding.internal.mover.copy.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Other plugins as the destination of a copy. */
-@NullMarked
-package io.troupe.sharding.internal.mover.copy.to;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Recovers entities from another store and from this one, and compares their states. */
-@NullMarked
-package io.troupe.sharding.internal.mover.rehearsal;
-
-import org.jspecify.annotations.NullMarked;

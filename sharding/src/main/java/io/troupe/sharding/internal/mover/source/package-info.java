@@ -1,5 +1,0 @@
-/** Finds out which persistence ids and tags other plugins of Pekko Persistence have. */
-@NullMarked
-package io.troupe.sharding.internal.mover.source;
-
-import org.jspecify.annotations.NullMarked;

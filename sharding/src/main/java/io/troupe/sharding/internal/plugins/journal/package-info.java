@@ -1,5 +1,0 @@
-/** The work of the plugins for Pekko Persistence: writing, recovering and querying. */
-@NullMarked
-package io.troupe.sharding.internal.plugins.journal;
-
-import org.jspecify.annotations.NullMarked;

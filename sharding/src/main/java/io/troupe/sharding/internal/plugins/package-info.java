@@ -1,5 +1,0 @@
-/** The work of the replicated persistence plugins: the journal and its queries. */
-@NullMarked
-package io.troupe.sharding.internal.plugins;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Reads shards for Persistence Query, and wakes live queries. */
-@NullMarked
-package io.troupe.sharding.internal.plugins.query;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tries a release against a backup, without a cluster. */
-@NullMarked
-package io.troupe.sharding.internal.rehearsal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Moves a test's clock from one due time to the next, whenever the store is at rest. */
-@NullMarked
-package io.troupe.sharding.internal.testclock;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,194 @@
+package io.troupe.sharding.internal.admin.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.ring.Finding;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The checks of one node, on the facts of machines that a test cannot have. */
+class DoctorChecksTest {
+
+  private static final String LIMITS =
+      """
+      Limit                     Soft Limit           Hard Limit           Units
+      Max processes             96404                96404                processes
+      Max open files            %-20s 524288               files
+      """;
+
+  /** A machine that suits production, until a test changes it. */
+  private static final class Facts {
+    String fileSystem = "ext4";
+    String limits = LIMITS.formatted("65536");
+    long storedBytes;
+    List<String> collectors = List.of("G1 Young Generation", "G1 Old Generation");
+    long heapBytes = 1L << 30;
+    int cores = 4;
+    OptionalLong coresOfHost = OptionalLong.empty();
+  }
+
+  private static Results check(Consumer<Facts> change) {
+    Facts it = new Facts();
+    change.accept(it);
+    Results results = new Results();
+    MachineChecks.run(
+        new Machine(
+            Optional.ofNullable(it.fileSystem),
+            Optional.ofNullable(it.limits),
+            it.storedBytes,
+            it.collectors,
+            it.heapBytes,
+            it.cores,
+            it.coresOfHost),
+        results);
+    return results;
+  }
+
+  private static List<String> codes(Consumer<Facts> change) {
+    Results results = check(change);
+    assertThat(results.unchecked()).isEmpty();
+    return results.findings().stream().map(Finding::code).toList();
+  }
+
+  @Test
+  void data_in_memory_on_the_network_or_in_a_container_is_named_with_its_file_system() {
+    for (String type : List.of("tmpfs", "ramfs", "nfs", "nfs4", "cifs", "smb3", "overlay")) {
+      assertThat(check(it -> it.fileSystem = type).findings())
+          .singleElement()
+          .asString()
+          .contains("unsafe-file-system", "on " + type, "troupe.data-dir");
+    }
+    for (String type : List.of("ext4", "xfs", "zfs", "btrfs", "apfs", "NTFS")) {
+      assertThat(codes(it -> it.fileSystem = type)).isEmpty();
+    }
+  }
+
+  @Test
+  void the_limit_of_open_files_must_grow_with_the_data() {
+    assertThat(codes(it -> it.limits = LIMITS.formatted("1024")))
+        .containsExactly("too-few-open-files");
+    assertThat(codes(it -> it.limits = LIMITS.formatted("unlimited"))).isEmpty();
+    assertThat(codes(it -> it.limits = LIMITS.formatted("8192"))).isEmpty();
+    assertThat(
+            codes(it -> {
+              it.limits = LIMITS.formatted("8192");
+              it.storedBytes = 200L << 30;
+            }))
+        .containsExactly("too-few-open-files");
+  }
+
+  @Test
+  void a_check_that_cannot_look_says_so() {
+    Results results =
+        check(it -> {
+          it.limits = null;
+          it.fileSystem = null;
+          it.collectors = List.of();
+        });
+
+    assertThat(results.findings()).isEmpty();
+    assertThat(results.unchecked())
+        .extracting(Finding::code)
+        .containsExactly("unsafe-file-system", "too-few-open-files", "serial-collector");
+  }
+
+  @Test
+  void the_serial_collector_suits_only_a_small_heap() {
+    List<String> serial = List.of("Copy", "MarkSweepCompact");
+
+    assertThat(codes(it -> it.collectors = serial)).containsExactly("serial-collector");
+    assertThat(
+            codes(it -> {
+              it.collectors = serial;
+              it.heapBytes = 128 << 20;
+            }))
+        .isEmpty();
+  }
+
+  @Test
+  void only_a_container_that_sees_all_cores_of_a_large_host_has_too_many() {
+    assertThat(
+            codes(it -> {
+              it.cores = 96;
+              it.coresOfHost = OptionalLong.of(96);
+            }))
+        .containsExactly("too-many-cores");
+    assertThat(codes(it -> it.coresOfHost = OptionalLong.of(96))).isEmpty();
+    assertThat(codes(it -> it.coresOfHost = OptionalLong.of(4))).isEmpty();
+    assertThat(codes(it -> it.cores = 96)).isEmpty();
+  }
+
+  private static Config config(String settings) {
+    return ConfigFactory.parseString(settings).withFallback(ConfigFactory.defaultReference());
+  }
+
+  private static List<String> codes(String host, String settings) {
+    Results results = new Results();
+    SettingChecks.run(
+        config("pekko.coordinated-shutdown.exit-jvm = on\n" + settings),
+        Optional.of(host),
+        Instant.parse("2030-01-31T12:00:00Z"),
+        results);
+    return results.findings().stream().map(Finding::code).toList();
+  }
+
+  @Test
+  void ports_beyond_loopback_need_tls_with_mutual_authentication() {
+    String clear = "troupe.sharding.bootstrap = command\n";
+    String tls = clear + "pekko.remote.artery.transport = tls-tcp\n";
+    String oneWay = "pekko.remote.artery.ssl.config-ssl-engine.require-mutual-authentication = off";
+
+    assertThat(codes("node-1.example", clear)).containsExactly("node-ports-unprotected");
+    assertThat(codes("127.0.0.1", clear + "pekko.remote.artery.bind.hostname = \"0.0.0.0\""))
+        .containsExactly("node-ports-unprotected");
+    assertThat(codes("node-1.example", tls + oneWay)).containsExactly("node-ports-unprotected");
+    assertThat(codes("node-1.example", tls)).isEmpty();
+    assertThat(codes("127.0.0.1", clear)).isEmpty();
+  }
+
+  @Test
+  void each_setting_that_forbids_a_second_founding_counts() {
+    for (String open : List.of("", "troupe.sharding.may-found-until = \"2031-01-01T00:00:00Z\"")) {
+      assertThat(codes("127.0.0.1", open)).containsExactly("founder-may-found");
+    }
+    for (String closed :
+        List.of(
+            "troupe.sharding.bootstrap = command",
+            "troupe.sharding.may-found = off",
+            "troupe.sharding.may-found-until = \"2030-01-01T00:00:00Z\"",
+            "troupe.raft.begin-groups = off")) {
+      assertThat(codes("127.0.0.1", closed)).as(closed).isEmpty();
+    }
+  }
+
+  private static int meaning(String key, String value) {
+    return SettingChecks.shared(config(key + " = " + value)).get(key).meaning();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          troupe.sharding.down-after; 1m; 60 seconds; 61s
+          troupe.sharding.max-object-bytes; 1m; 1048576; 2 MiB
+          troupe.sharding.raft.leases; on; true; off
+          troupe.management.doctor.production; on; true; auto
+          troupe.sharding.founding-nodes; [a, b]; "b,a"; [a, c]
+          troupe.sharding.shards; 7; "7"; 11
+          troupe.sharding.replace-lost-disk-after; 1 minute; 60s; off
+          troupe.sharding.bootstrap; command; "command"; automatic
+          """)
+  void two_spellings_of_one_value_are_no_difference(
+      String key, String one, String same, String other) {
+    assertThat(meaning(key, one)).isEqualTo(meaning(key, same)).isNotEqualTo(meaning(key, other));
+  }
+}
