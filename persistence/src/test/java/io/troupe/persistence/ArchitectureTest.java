@@ -114,7 +114,6 @@ class ArchitectureTest {
               "LeveldbReadJournalProvider",
               "LeveldbStateStore",
               "LeveldbStateStoreProvider",
-              "JournalFiles",
               "ScalaReadJournal",
               "ScalaStateStore"),
           "tools",

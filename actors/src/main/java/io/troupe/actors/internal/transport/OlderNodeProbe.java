@@ -60,6 +60,8 @@ public final class OlderNodeProbe extends AbstractBehavior<Object> {
   }
 
   /**
+   * Returns a probe, which begins to greet at once.
+   *
    * @param onOlderNode gets the hello of an older node, before the probe stops
    */
   public static Behavior<Object> create(Setup setup, Consumer<Hello> onOlderNode) {
