@@ -104,7 +104,7 @@ public final class CallPolicy {
    *
    * <p>The timeout does not cancel the stage of that attempt, as the next attempt may return that
    * stage again: see {@link DurableCall.Function}. A node keeps up to 10,000 stages of a kind for
-   * their next attempts, and beyond that cancels the oldest.
+   * their next attempts, and beyond that forgets the oldest.
    *
    * @param time 1 ms to 1 hour
    */

@@ -32,8 +32,7 @@ public final class DurableCall<Q, R> {
    * CallPolicy#timeout(Duration) timeout} or when the call is cancelled, that thread is
    * interrupted. The stage is cancelled when its call ends, or when the next attempt returns
    * another stage or throws, unless another call holds it. So attempts and calls may share a stage.
-   * On one node, a call also ends when that node stops leading its shard. Any failure but a {@link
-   * FinalFailure} leads to another attempt.
+   * Any failure but a {@link FinalFailure} leads to another attempt.
    *
    * @param <Q> the request
    * @param <R> the result

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Payers.Attempt;
 import java.util.HashMap;
@@ -84,8 +83,7 @@ class CallLeadersTest extends CallSteps {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 10})
-  void a_former_leader_cancels_the_stages_of_its_shard_at_their_timeouts_or_at_once(
-      int timeoutSeconds) {
+  void a_former_leader_cancels_no_stage_as_its_function_may_return_that_again(int timeoutSeconds) {
     startAndSpread(
         CallPolicy.backoff(ofSeconds(60), ofSeconds(60)).timeout(ofSeconds(timeoutSeconds)));
     Map<String, CompletableFuture<Object>> first = new HashMap<>();
@@ -99,15 +97,10 @@ class CallLeadersTest extends CallSteps {
     world.pass(ofSeconds(2));
     assertThat(first.values()).hasSameSizeAs(IDS).noneMatch(CompletableFuture::isDone);
 
-    Shard shard = handOver();
+    handOver();
     world.pass(ofSeconds(10));
 
-    Shards shards = world.store(0).shards().placedNow().orElseThrow();
-    assertThat(first.values()).anyMatch(CompletableFuture::isCancelled);
-    first.forEach((id, stage) ->
-        assertThat(stage.isCancelled())
-            .as(id)
-            .isEqualTo(shards.numberOf("Payer|" + id) == shard.number()));
+    assertThat(first.values()).noneMatch(CompletableFuture::isCancelled);
   }
 
   @Test

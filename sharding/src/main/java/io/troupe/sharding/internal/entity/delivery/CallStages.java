@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cancels the stages that the functions of calls have returned. A stage is cancelled when its call
- * ends on this node, or when the call's next attempt returns another stage, unless another call
- * holds it. A cancellation runs users' code, on a thread of calls and outside the lock.
- * Thread-safe.
+ * ends, or when the call's next attempt returns another stage, unless another call holds it.
+ * Nothing else cancels a stage, as a function that returned it again would fail its call for good.
+ * A cancellation runs users' code, on a thread of calls and outside the lock. Thread-safe.
  */
 final class CallStages {
-  /** So many calls of a kind may hold a stage between two attempts. The oldest then lets go. */
+  /**
+   * So many calls of a kind may hold a stage between two attempts. The oldest is then forgotten.
+   */
   private static final int MAX_WAITING = 10_000;
 
   /** The holds of one kind of call. */
@@ -45,11 +47,9 @@ final class CallStages {
   }
 
   /** Returns the hold of a new attempt, which has no stage yet. */
-  Hold newHold(Delivery call, int shard) {
+  Hold newHold(Delivery call) {
     return new Hold(
-        call.getId().getNumber(),
-        shard,
-        kinds.computeIfAbsent(call.getCall().getKind(), _ -> new Kind()));
+        call.getId().getNumber(), kinds.computeIfAbsent(call.getCall().getKind(), _ -> new Kind()));
   }
 
   /** Has the stage of a call released soon. Runs no users' code. */
@@ -63,37 +63,18 @@ final class CallStages {
     }
   }
 
-  /** Does the same for all calls of a shard that this node has stopped leading. */
-  void leadEnded(int shard) {
-    List<Hold> holds;
-    synchronized (this) {
-      holds =
-          kinds.values().stream()
-              .flatMap(kind -> kind.waiting.stream())
-              .filter(hold -> hold.shard == shard)
-              .toList();
-    }
-    holds.forEach(Hold::callEnded);
-  }
-
   /** One attempt's claim on the stage that its function has returned. */
   final class Hold {
     private final long call;
-    private final int shard;
     private final Kind kind;
     private @Nullable CompletionStage<?> stage;
     private boolean isComplete;
     private boolean isKept;
     private boolean hasCallEnded;
 
-    private Hold(long call, int shard, Kind kind) {
+    private Hold(long call, Kind kind) {
       this.call = call;
-      this.shard = shard;
       this.kind = kind;
-    }
-
-    int shard() {
-      return shard;
     }
 
     /**
@@ -140,7 +121,7 @@ final class CallStages {
         } else {
           kind.waiting.add(this);
           if (kind.waiting.size() > MAX_WAITING) {
-            kind.waiting.getFirst().drop(unused);
+            kind.waiting.getFirst().drop(new ArrayList<>());
           }
         }
       }

@@ -135,7 +135,7 @@ public final class NodeCalls {
             codec,
             run::currentMillis,
             () -> false,
-            stages.newHold(call, /* shard= */ -1),
+            stages.newHold(call),
             traces);
     CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
     trial.begin(answer);
@@ -169,13 +169,8 @@ public final class NodeCalls {
     led.add(shard);
   }
 
-  /** The calls of the shard have ended on this node. Attempts that are under way go on. */
-  void removeLed(ShardCalls shard, int number) {
+  void removeLed(ShardCalls shard) {
     led.remove(shard);
-    running.values().stream()
-        .filter(it -> it.shard() == number)
-        .forEach(CallStages.Hold::callEnded);
-    stages.leadEnded(number);
   }
 
   /** A function that still blocks may return its stage later, so its attempt is told too. */
@@ -223,11 +218,7 @@ public final class NodeCalls {
    * @return what cancels the attempt, which then has no result
    */
   Runnable attempt(
-      Delivery call,
-      int shard,
-      CallTurns.Turn turn,
-      CallLease lease,
-      Consumer<CallResult> onResult) {
+      Delivery call, CallTurns.Turn turn, CallLease lease, Consumer<CallResult> onResult) {
     boolean isEnding = turn.purpose() == CallTurns.Purpose.ENDING;
     Optional<CallResult> known = resultWithoutCode(call, isEnding);
     if (known.isPresent()) {
@@ -237,7 +228,7 @@ public final class NodeCalls {
       onResult.accept(known.get());
       return () -> {};
     }
-    return new Running(call, shard, turn, onResult).start(isEnding, lease);
+    return new Running(call, turn, onResult).start(isEnding, lease);
   }
 
   private void measure(Delivery call, boolean isEnding, CallResult result, long nanos) {
@@ -301,12 +292,12 @@ public final class NodeCalls {
     private @Nullable Cancellable timeout;
     private boolean isEnding;
 
-    private Running(Delivery call, int shard, CallTurns.Turn turn, Consumer<CallResult> onResult) {
+    private Running(Delivery call, CallTurns.Turn turn, Consumer<CallResult> onResult) {
       this.call = call;
       this.turn = turn;
       this.onResult = onResult;
       this.policy = policyOf(call.getCall().getKind());
-      this.hold = stages.newHold(call, shard);
+      this.hold = stages.newHold(call);
     }
 
     private Runnable start(boolean endsCall, CallLease lease) {

@@ -222,7 +222,7 @@ final class ShardCalls implements CallTurns.Sender {
   }
 
   void end() {
-    node.removeLed(this, lead.shard().number());
+    node.removeLed(this);
     lease.drop();
     if (handOver != null) {
       handOver.watch(null);
@@ -279,9 +279,7 @@ final class ShardCalls implements CallTurns.Sender {
         && !isHandingOver()
         && !isPaused(call.queue())
         && !isHeld(call.queue())) {
-      call.run(() ->
-          node.attempt(
-              whole, lead.shard().number(), turn, lease, result -> onResult(call, result)));
+      call.run(() -> node.attempt(whole, turn, lease, result -> onResult(call, result)));
     } else {
       refresh();
       onResult(call, new CallResult.NotBegun());

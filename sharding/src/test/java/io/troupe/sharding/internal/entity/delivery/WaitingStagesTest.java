@@ -16,7 +16,7 @@ class WaitingStagesTest {
     Delivery.Builder call = Delivery.newBuilder();
     call.getIdBuilder().setNumber(number);
     CompletableFuture<Object> stage = new CompletableFuture<>();
-    CallStages.Hold hold = stages.newHold(call.build(), 0);
+    CallStages.Hold hold = stages.newHold(call.build());
     hold.take(stage);
     hold.keepForNextAttempt();
     hold.release();
@@ -24,12 +24,14 @@ class WaitingStagesTest {
   }
 
   @Test
-  void beyond_ten_thousand_stages_the_oldest_is_cancelled() {
+  void beyond_ten_thousand_stages_the_oldest_is_forgotten() {
     List<CompletableFuture<Object>> waiting =
         IntStream.rangeClosed(1, 10_001).mapToObj(this::timeOut).toList();
 
-    assertThat(waiting)
-        .filteredOn(CompletableFuture::isCancelled)
-        .containsExactly(waiting.getFirst());
+    assertThat(waiting).noneMatch(CompletableFuture::isCancelled);
+
+    IntStream.rangeClosed(1, 10_001).forEach(stages::callEnded);
+
+    assertThat(waiting).filteredOn(it -> !it.isCancelled()).containsExactly(waiting.getFirst());
   }
 }
