@@ -139,9 +139,14 @@ class ArchitectureTest {
         .check(ACTORS);
   }
 
+  /**
+   * The thread that starts a node blocks anyway. Once, on old data, it also waits for its peers.
+   */
   @Test
   void nothing_sleeps_blocks_for_an_answer_or_asks() {
     noClasses()
+        .that()
+        .doNotHaveSimpleName("OlderNodeCheck")
         .should()
         .callMethod(Thread.class, "sleep", long.class)
         .orShould()

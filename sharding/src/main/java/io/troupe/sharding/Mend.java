@@ -167,7 +167,7 @@ public final class Mend {
 
   /**
    * Returns the same mend, with the events that an entity's earlier mends have taken back. A plan
-   * asks for these if it needs them, and the mends were made below compatibility level 6. What the
+   * asks for these if it needs them, and the mends were made before release cf9f343ee. What the
    * store knows itself stays as it is.
    *
    * @param events one range for each mend of one entity, such as {@code 3,6-7}; or {@code none}, to

@@ -17,7 +17,7 @@ import org.apache.pekko.actor.ActorPath;
  * through Artery.
  */
 final class Greeter {
-  /** What a refusal has in place of its sender's levels, which nobody follows. */
+  /** Stands in a refusal in place of its sender's levels, so that nobody follows those. */
   static final Levels OF_REFUSALS = new Levels(5, 5);
 
   private final GatewaySetup setup;

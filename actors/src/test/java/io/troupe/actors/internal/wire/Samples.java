@@ -201,7 +201,7 @@ public final class Samples {
             true,
             0,
             Optional.empty(),
-            new Levels(0, 1),
+            new Levels(1, 1),
             SupportTiming.DEFAULT));
     all.put(
         "Envelope-of-three",

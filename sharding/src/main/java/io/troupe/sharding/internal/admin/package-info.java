@@ -1,5 +1,5 @@
 /**
- * What operators ask for: the status, the procedures for nodes, erasure, and the start of every
+ * The operators' requests: the status, the procedures for nodes, erasure, and the start of every
  * other job.
  */
 @NullMarked
