@@ -25,7 +25,7 @@ final class Api {
 
   private Api() {}
 
-  /** Returns whether users are meant to use the type, or were in an earlier release. */
+  /** Returns whether users are meant to use the type. */
   static boolean includes(JavaClass type) {
     return isVisible(type) && !isInternal(type);
   }
@@ -41,10 +41,6 @@ final class Api {
         || withEnclosing(type).anyMatch(Api::isAnnotatedInternal);
   }
 
-  static boolean isDeprecated(JavaClass type) {
-    return withEnclosing(type).anyMatch(each -> each.isAnnotatedWith(Deprecated.class));
-  }
-
   private static Stream<JavaClass> withEnclosing(JavaClass type) {
     return Stream.concat(
         Stream.of(type), type.getEnclosingClass().stream().flatMap(Api::withEnclosing));
@@ -52,7 +48,7 @@ final class Api {
 
   /**
    * Returns a line for each internal type in the declaration of {@code type}, or in a public or
-   * protected member that it has and that is not deprecated.
+   * protected member that it has.
    */
   static Set<String> leaks(JavaClass type) {
     Set<String> leaks = new TreeSet<>();
@@ -79,8 +75,7 @@ final class Api {
   private static boolean isOffered(JavaMember member) {
     return isOurs(member.getOwner())
         && isPublicOrProtected(member)
-        && !member.getModifiers().contains(JavaModifier.SYNTHETIC)
-        && !member.isAnnotatedWith(Deprecated.class);
+        && !member.getModifiers().contains(JavaModifier.SYNTHETIC);
   }
 
   private static Stream<JavaClass> signature(JavaMember member) {

@@ -52,7 +52,7 @@ public class ApiBoundaryTest {
         .isEmpty();
     assertThat(
             typesOf(module)
-                .filter(type -> Api.includes(type) && !Api.isDeprecated(type))
+                .filter(Api::includes)
                 .filter(type -> !javadoc.lists(type))
                 .map(JavaClass::getName))
         .as("types that the Javadoc leaves out: annotate them @InternalApi")
@@ -61,11 +61,8 @@ public class ApiBoundaryTest {
 
   @ParameterizedTest
   @FieldSource("PUBLISHED")
-  void no_signature_of_the_api_has_an_internal_type_unless_it_is_deprecated(String module) {
-    assertThat(
-            typesOf(module)
-                .filter(type -> Api.includes(type) && !Api.isDeprecated(type))
-                .flatMap(type -> Api.leaks(type).stream()))
+  void no_signature_of_the_api_has_an_internal_type(String module) {
+    assertThat(typesOf(module).filter(Api::includes).flatMap(type -> Api.leaks(type).stream()))
         .isEmpty();
   }
 
@@ -87,24 +84,26 @@ public class ApiBoundaryTest {
   }
 
   @Test
-  void the_demo_node_uses_only_the_api_and_nothing_deprecated() {
+  void the_demo_node_uses_only_the_api() {
     assertThat(
             typesOf("app")
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> Api.isOurs(use.getTargetClass()))
-                .filter(use ->
-                    Api.isInternal(use.getTargetClass()) || Api.isDeprecated(use.getTargetClass()))
+                .filter(use -> Api.isInternal(use.getTargetClass()))
                 .map(use ->
                     use.getOriginClass().getName() + " uses " + use.getTargetClass().getName())
                 .distinct())
         .isEmpty();
-    assertThat(
-            typesOf("app")
-                .flatMap(type -> type.getAccessesFromSelf().stream())
-                .flatMap(access -> access.getTarget().resolveMember().stream())
-                .filter(member -> member.isAnnotatedWith(Deprecated.class))
-                .map(member -> member.getFullName()))
-        .isEmpty();
+  }
+
+  /** A name that users should leave goes at once, with its replacement in the changelog. */
+  @Test
+  void nothing_is_deprecated() {
+    assertThat(TROUPE.stream().filter(it -> !it.getPackageName().contains(".proto")))
+        .isNotEmpty()
+        .noneMatch(type -> type.isAnnotatedWith(Deprecated.class))
+        .flatMap(JavaClass::getMembers)
+        .noneMatch(member -> member.isAnnotatedWith(Deprecated.class));
   }
 
   @Test
@@ -148,7 +147,7 @@ public class ApiBoundaryTest {
     public abstract Hidden inherited();
   }
 
-  /** Has an internal type in each place that counts, and in two that do not. */
+  /** Has an internal type in each place that counts, and in one that does not. */
   public abstract static class Leaky extends Inherited implements Supplier<Hidden> {
     protected List<Hidden> field = List.of();
 
@@ -165,9 +164,6 @@ public class ApiBoundaryTest {
     public abstract ByteString shaded();
 
     public abstract Inherited invisible();
-
-    @Deprecated
-    public abstract Hidden deprecated();
 
     abstract Hidden notOffered();
   }

@@ -37,7 +37,7 @@ public final class TroupeClasses {
   /** Returns the types that applications may use. */
   public static List<Class<?>> api() {
     return ALL.stream()
-        .filter(type -> Api.includes(type) && !Api.isDeprecated(type))
+        .filter(Api::includes)
         .filter(type -> !type.getPackageName().matches("io\\.troupe\\.(app|\\w+\\.spi)(\\..*)?"))
         .<Class<?>>map(JavaClass::reflect)
         .toList();

@@ -33,9 +33,7 @@ final class JavaTypes {
     Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
         .forEach(parent -> facts.add("is " + name(parent)));
     for (Constructor<?> constructor : type.getConstructors()) {
-      if (!constructor.isAnnotationPresent(Deprecated.class)) {
-        facts.add("new " + type.getSimpleName() + parameters(constructor));
-      }
+      facts.add("new " + type.getSimpleName() + parameters(constructor));
     }
     for (Field field : type.getFields()) {
       facts.add("field " + field.getName() + ": " + name(field.getGenericType()));
@@ -65,7 +63,6 @@ final class JavaTypes {
   private static boolean isOffered(Method method) {
     return method.getDeclaringClass().getName().startsWith("io.troupe.")
         && !method.isBridge()
-        && !method.isAnnotationPresent(Deprecated.class)
         && !Set.of("equals", "hashCode", "toString", "values", "valueOf")
             .contains(method.getName());
   }
