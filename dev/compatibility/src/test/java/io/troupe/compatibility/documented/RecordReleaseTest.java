@@ -27,9 +27,12 @@ class RecordReleaseTest {
 
   /** These kinds of facts have a name that a page must show. All others follow their subject. */
   private static final Pattern NAMED =
-      Pattern.compile("(?:method|static|field|new|flag|code|key) ([\\w-]+)");
+      Pattern.compile("(?:method|static|field|flag|code|key) ([\\w-]+)");
+
+  private static final Pattern CONSTRUCTOR = Pattern.compile("new (?:\\w+\\.)*(\\w+)");
 
   private final Set<String> words = new HashSet<>();
+  private final Set<String> constructed = new HashSet<>();
 
   @Test
   void the_listing_is_written(@TempDir Path directory) throws Exception {
@@ -54,7 +57,9 @@ class RecordReleaseTest {
   private void readWords(Path place) throws IOException {
     try (Stream<Path> files = Files.walk(place)) {
       for (Path file : files.filter(RecordReleaseTest::isForUsers).toList()) {
-        WORD.matcher(Files.readString(file)).results().map(MatchResult::group).forEach(words::add);
+        String text = Files.readString(file);
+        WORD.matcher(text).results().map(MatchResult::group).forEach(words::add);
+        CONSTRUCTOR.matcher(text).results().forEach(call -> constructed.add(call.group(1)));
       }
     }
   }
@@ -72,6 +77,10 @@ class RecordReleaseTest {
   }
 
   private boolean isShownFact(String fact) {
+    var constructor = CONSTRUCTOR.matcher(fact);
+    if (constructor.lookingAt()) {
+      return constructed.contains(constructor.group(1));
+    }
     var named = NAMED.matcher(fact);
     return !named.lookingAt() || words.contains(named.group(1));
   }
