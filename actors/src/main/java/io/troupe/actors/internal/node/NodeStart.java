@@ -129,9 +129,10 @@ final class NodeStart {
     StaleDiskDetector staleDisks;
     try {
       if (hasRun && level.level() < Compatibility.OLDEST && system.address().hasGlobalScope()) {
-        Identity lastRun =
-            new Identity(system.name(), self, directory.id(), isGuest, lastIncarnation(directory));
-        root = refuseBesideOlderNodes(lastRun, directory, level, filter);
+        // A running node with this id would give way to an earlier start than its own.
+        long ofProbe = Math.max(lastIncarnation(directory), surroundings.currentTimeMillis());
+        Identity prober = new Identity(system.name(), self, directory.id(), isGuest, ofProbe);
+        root = refuseBesideOlderNodes(prober, directory, level, filter);
       }
       level.store(Compatibility.OLDEST);
       incarnation = nextIncarnation(directory);
@@ -200,12 +201,12 @@ final class NodeStart {
   }
 
   private ActorRef<NodeCommand> refuseBesideOlderNodes(
-      Identity lastRun, DataDirectory directory, NodeLevel level, PeerFilter filter) {
+      Identity prober, DataDirectory directory, NodeLevel level, PeerFilter filter) {
     Set<String> addresses = new HashSet<>(settings.gateway().contactPoints());
     addresses.addAll(PeerFile.addressesIn(directory.resolve(PEERS)));
     OlderNodeProbe.Setup probe =
         new OlderNodeProbe.Setup(
-            lastRun,
+            prober,
             level.levels(),
             filter.introduction(),
             addresses,

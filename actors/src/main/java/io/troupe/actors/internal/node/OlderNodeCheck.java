@@ -46,8 +46,8 @@ final class OlderNodeCheck {
     Duration patience = probe.settings().seekInterval().multipliedBy(OlderNodeProbe.ROUNDS);
     LOG.info(
         "node {}: {} is at compatibility level {}. Before it rises, the node looks for nodes of"
-            + " older releases, for up to {} ms",
-        probe.lastRun().node(),
+            + " older releases, for {} ms",
+        probe.self().node(),
         directory,
         probe.levels().inUse(),
         patience.toMillis());

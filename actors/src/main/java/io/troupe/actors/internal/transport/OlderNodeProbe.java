@@ -17,9 +17,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
  * Stands in for the gateway, and looks for a running node that does not understand {@link
- * Compatibility#OLDEST}. It stops when it finds one, when a node is at that level already, or after
- * {@link #ROUNDS} seek intervals. It stores nothing, and makes no other node store anything: its
- * hellos name the node's last run and the level that the node has stored.
+ * Compatibility#OLDEST}. It stops when it finds one, or after {@link #ROUNDS} seek intervals. It
+ * stores nothing, and its hellos name the level that the node has stored, so that no node follows.
  */
 public final class OlderNodeProbe extends AbstractBehavior<Object> {
   /** The seek intervals within which a running node answers a hello, or sends its own. */
@@ -28,12 +27,12 @@ public final class OlderNodeProbe extends AbstractBehavior<Object> {
   /**
    * The parts that a probe works with.
    *
-   * @param lastRun this node, with the incarnation that its directory has
+   * @param self this node, with an incarnation that is not stored
    * @param says this node's introduction, without which the nodes of a store may not answer
    * @param addresses those to greet. Nodes at other addresses are heard if they greet this node
    */
   public record Setup(
-      Identity lastRun,
+      Identity self,
       Levels levels,
       String says,
       Set<String> addresses,
@@ -76,7 +75,7 @@ public final class OlderNodeProbe extends AbstractBehavior<Object> {
     return newReceiveBuilder()
         .onMessage(NextRound.class, _ -> onNextRound())
         .onMessage(Hello.class, this::onHello)
-        .onAnyMessage(_ -> this) // envelopes for the last run
+        .onAnyMessage(_ -> this) // envelopes
         .build();
   }
 
@@ -90,18 +89,18 @@ public final class OlderNodeProbe extends AbstractBehavior<Object> {
 
   private Behavior<Object> onHello(Hello hello) {
     // A refusal comes from another cluster, and does not have its sender's levels.
-    if (hello.refuses() || !hello.system().equals(setup.lastRun().cluster())) {
+    if (hello.refuses() || !hello.system().equals(setup.self().cluster())) {
       return this;
     }
     if (hello.levels().understood() < Compatibility.OLDEST) {
       onOlderNode.accept(hello);
       return Behaviors.stopped();
     }
-    return hello.levels().inUse() >= Compatibility.OLDEST ? Behaviors.stopped() : this;
+    return this;
   }
 
   private void greet() {
-    Identity self = setup.lastRun();
+    Identity self = setup.self();
     String ownAddress = setup.surroundings().address().toString();
     Hello hello =
         new Hello(

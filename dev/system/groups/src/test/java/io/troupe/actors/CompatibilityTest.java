@@ -6,9 +6,11 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DataDirectory;
+import io.troupe.persistence.DurableFile;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Tag;
@@ -129,6 +132,38 @@ class CompatibilityTest {
     assertThatThrownBy(() -> new TestNode(directory, ""))
         .hasStackTraceContaining("field format: expected 1 to %d, found %d", NEWEST, NEWEST + 1);
     assertThat(directory.toFile().list()).containsExactlyInAnyOrder("identity", "lock");
+  }
+
+  @Test
+  void an_old_directory_that_returns_does_not_stop_the_node_that_has_replaced_it()
+      throws IOException {
+    Path former = directory.resolve("former");
+    try (DataDirectory old = DataDirectory.open(former, OWNER)) {
+      DurableFile.write(old.resolve("incarnation"), out -> out.write(new byte[Long.BYTES]));
+    }
+    try (LedgerCluster cluster = LedgerCluster.build(directory.resolve("cluster"), 1, "")) {
+      cluster.start("node-1");
+      cluster.writeUntilCommitted("node-1", "+a");
+      ActorSystem<?> holder = cluster.system("node-1");
+      String settings =
+          """
+          pekko.actor.provider = remote
+          pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
+          troupe { node-id = node-1, data-dir = "%s", gateway.contact-points = ["%s"] }
+          """
+              .formatted(former, holder.address());
+      ActorTestKit returned =
+          ActorTestKit.create("test", ConfigFactory.parseString(QUICK + settings));
+      try {
+        ReplicaHost host = ReplicaHost.get(returned.system());
+        until("the returned node gives way", () -> host.asDuplicate().isPresent());
+      } finally {
+        returned.shutdownTestKit();
+      }
+
+      assertThat(ReplicaHost.get(holder).asDuplicate()).isEmpty();
+      cluster.writeUntilCommitted("node-1", "+b");
+    }
   }
 
   @Test
