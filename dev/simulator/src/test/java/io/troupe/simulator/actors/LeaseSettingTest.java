@@ -6,9 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.Outcome;
-import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.HostedGroup;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.SimulatedNetwork;
@@ -21,10 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * I17 among real actors whose leases differ, and are changed node by node. Node 0 leads. A node
- * with the default lease sends the same bytes as one of an earlier release.
- */
+/** I17 among real actors whose leases differ, and are changed node by node. Node 0 leads. */
 @Steps.Given(settings = "raft.leases = on, preferred-leader = n1")
 @Tag("ci")
 class LeaseSettingTest extends GroupSteps {
@@ -47,7 +42,6 @@ class LeaseSettingTest extends GroupSteps {
   })
   void a_leader_relies_on_the_lease_that_its_followers_keep(int leader, int followers, int agreed) {
     setLeases(leader, followers);
-    raiseLevel();
 
     Failover failover = cutOffLeader(follower -> {});
 
@@ -58,7 +52,6 @@ class LeaseSettingTest extends GroupSteps {
   @Test
   void followers_that_restart_twice_with_a_shorter_lease_keep_their_earlier_promise() {
     setLeases(LONG, LONG);
-    raiseLevel();
 
     Failover failover =
         cutOffLeader(follower -> {
@@ -71,15 +64,10 @@ class LeaseSettingTest extends GroupSteps {
     assertThat(leaseFile(1)).doesNotExist();
   }
 
-  /** The second case shows the fault, which only a release that refuses level 3 could commit. */
-  @ParameterizedTest
-  @CsvSource({"false, true", "true, false"})
-  void followers_may_be_rolled_back_to_a_release_that_forgets_long_leases_only_below_level_3(
-      boolean isLevelRaised, boolean isSafe) {
+  /** Shows the fault that the file prevents. */
+  @Test
+  void followers_that_lose_their_lease_file_write_before_the_old_lease_has_ended() {
     setLeases(LONG, LONG);
-    if (isLevelRaised) {
-      raiseLevel();
-    }
 
     Failover failover =
         cutOffLeader(follower -> {
@@ -87,7 +75,7 @@ class LeaseSettingTest extends GroupSteps {
           restart(follower, DEFAULT);
         });
 
-    assertThat(failover.leaseEnd() < failover.firstWrite()).as("%s", failover).isEqualTo(isSafe);
+    assertThat(failover.firstWrite()).isLessThanOrEqualTo(failover.leaseEnd());
   }
 
   /** The long pause also outlasts the greetings after which a silent node counts as lost. */
@@ -125,14 +113,6 @@ class LeaseSettingTest extends GroupSteps {
     world.node(node).crash(Loss.NOTHING);
     world.node(node).restart();
     world.runAll();
-  }
-
-  private void raiseLevel() {
-    world
-        .all()
-        .forEach(node ->
-            ReplicaHost.get(node.life().system()).compatibility().require(Compatibility.NEWEST));
-    world.pass(Duration.ofSeconds(2));
   }
 
   private Path leaseFile(int node) {
