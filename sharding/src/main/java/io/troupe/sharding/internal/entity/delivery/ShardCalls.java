@@ -313,18 +313,17 @@ final class ShardCalls implements CallTurns.Sender {
   }
 
   /**
-   * Takes a change of an open call. An earlier leader's failure may commit after a later failure,
-   * and cut its pause short. That pause is then written again.
+   * Takes a change of an open call. The failure of an earlier leader's attempt may commit during a
+   * pause, and cut that short. That pause is then written again.
    */
   void keepPause(Delivery before, Delivery after) {
     CallPause pause = before.getCall().getPause();
     long now = run.currentMillis();
     long end = before.getNextAttempt();
-    boolean isEarlierFailure =
+    boolean isFurtherFailure =
         after.getFailures() > before.getFailures()
-            && after.getCall().getPause().getSince() < pause.getSince()
             && pause.getSince() <= now; // otherwise a wrong clock is being corrected
-    if (isEarlierFailure
+    if (isFurtherFailure
         && end > Math.max(now, after.getNextAttempt())
         && end >= ended.unwrittenPauseEnd(before.getId())) {
       ended.failed(
