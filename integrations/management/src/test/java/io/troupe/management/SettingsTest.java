@@ -48,8 +48,8 @@ class SettingsTest {
           """
           127.0.0.1; false; '';                                             ''
           127.0.0.1; true;  '';                                             named-tokens-file
-          127.0.0.1; false; token = 0123456789abcdef;                       trust-loopback = off
-          127.0.0.1; true;  token = 0123456789abcdef, trust-loopback = off; ''
+          127.0.0.1; false; token = 0123456789abcdef, trust-loopback = on;  trust-loopback = off
+          127.0.0.1; true;  token = 0123456789abcdef;                       ''
           0.0.0.0;   false; '';                                             token-file
           0.0.0.0;   false; token = 0123456789abcdef;                       tls.key-store
           """)

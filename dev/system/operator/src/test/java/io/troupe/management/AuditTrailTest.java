@@ -29,7 +29,11 @@ class AuditTrailTest {
   static void start(@TempDir Path directory) {
     cluster =
         ManagedStores.alone(
-                settings(NODE, directory) + "troupe.sharding.founding-nodes = [" + NODE + "]")
+                settings(NODE, directory)
+                    + "troupe.management.trust-loopback = on\n"
+                    + "troupe.sharding.founding-nodes = ["
+                    + NODE
+                    + "]")
             .start();
     node = new ManagementClient(cluster.system());
   }

@@ -30,11 +30,15 @@ final class Credentials {
         clientNames.isEmpty() || ModuleLayer.boot().findModule("java.naming").isPresent(),
         "tls.client-names",
         "names of clients need the module java.naming; add it to this Java runtime");
-    this.trustsLoopback = section.flagOrAuto("trust-loopback").orElse(namedTokens == null);
+    this.trustsLoopback = section.flagOrAuto("trust-loopback").orElse(!areConfigured());
   }
 
   boolean areConfigured() {
-    return token != null || namedTokens != null || !clientNames.isEmpty();
+    return hasTokens() || !clientNames.isEmpty();
+  }
+
+  private boolean hasTokens() {
+    return token != null || namedTokens != null;
   }
 
   boolean trustsLoopback() {
@@ -66,7 +70,7 @@ final class Credentials {
               + " and send the token or the certificate.");
     }
     String fix =
-        token == null && namedTokens == null
+        !hasTokens()
             ? "Present a client certificate whose common name is in"
                 + " troupe.management.tls.client-names."
             : "Send a token of this node (troupe.management.token, token-file or named-tokens-file)"
@@ -74,10 +78,11 @@ final class Credentials {
     return new Problem(401, "Credentials missing or wrong", fix);
   }
 
-  /** A proxy on this machine may serve other machines. */
+  /** A proxy on this machine may serve other machines. A wrong token is never made up for. */
   private boolean isTrusted(HttpRequest request, Endpoints endpoints) {
     return trustsLoopback
         && endpoints.isLocal()
+        && !(hasTokens() && request.getHeader("Authorization").isPresent())
         && PROXY_HEADERS.stream().allMatch(name -> request.getHeader(name).isEmpty());
   }
 

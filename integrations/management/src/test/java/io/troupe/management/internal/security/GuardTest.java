@@ -202,6 +202,19 @@ class GuardTest {
         .isEqualTo(put);
   }
 
+  @ParameterizedTest
+  @CsvSource({"auto, '', 401", "auto, a-wrong-token, 401", "on, a-wrong-token, 401", "on, '', 200"})
+  void loopback_does_not_stand_in_for_a_configured_token(String trust, String sent, int status) {
+    Guard guard = guard("token = " + TOKEN + ", trust-loopback = " + trust);
+    HttpRequest request =
+        sent.isEmpty()
+            ? request("localhost")
+            : request("localhost").addHeader(RawHeader.create("Authorization", "Bearer " + sent));
+
+    assertThat(status(guard, request, LOCAL, Access.DATA)).isEqualTo(status);
+    assertThat(status(guard, request, LOCAL, Access.CHANGE)).isEqualTo(status);
+  }
+
   private static int statusWith(Guard guard, String authorization) {
     HttpRequest request =
         request("localhost").addHeader(RawHeader.create("Authorization", authorization));
