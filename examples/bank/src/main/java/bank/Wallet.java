@@ -147,10 +147,12 @@ public final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Ev
         .thenReply(accept.replyTo(), after -> StatusReply.success(after.balance()));
   }
 
-  /** The offer is still open, as accepting it would have cancelled the timer. */
+  /** Accepting an offer cancels its timer, but not on a release that does not know the timer. */
   private Effect<Event, State> onExpire(State state, Expire expire) {
     Offered offer = state.offers().get(expire.id());
-    return Effect().persist(new Expired(offer.id(), offer.from(), offer.cents()));
+    return offer == null
+        ? Effect().none()
+        : Effect().persist(new Expired(offer.id(), offer.from(), offer.cents()));
   }
 
   @Override

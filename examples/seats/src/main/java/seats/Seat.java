@@ -50,7 +50,7 @@ final class Seat extends EventSourcedBehavior<Seat.Command, Seat.Event, Seat.Sta
         .forAnyState()
         .onCommand(Hold.class, this::onHold)
         .onCommand(Buy.class, this::onBuy)
-        .onCommand(Expire.class, expire -> Effect().persist(new Expired()))
+        .onCommand(Expire.class, (seat, expire) -> onExpire(seat))
         .build();
   }
 
@@ -70,6 +70,10 @@ final class Seat extends EventSourcedBehavior<Seat.Command, Seat.Event, Seat.Sta
     return Effect()
         .persist(new Sold())
         .thenReply(buy.replyTo(), sold -> StatusReply.success("sold to " + sold.customer()));
+  }
+
+  private Effect<Event, State> onExpire(State seat) {
+    return seat.status().equals("held") ? Effect().persist(new Expired()) : Effect().none();
   }
 
   @Override

@@ -2,6 +2,7 @@ package seats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
@@ -35,8 +36,10 @@ class SeatsTest {
       cluster.kill("node-2");
 
       assertEquals("held for anna", send(office, hold));
-      assertEquals("the seat is taken", send(office, lateHold));
       assertEquals("sold to anna", send(office, buy));
+      var sharding = ReplicatedSharding.get(cluster.system("node-1"));
+      sharding.entityRefFor(Seat.TYPE, "B5").tell(new Seat.Expire());
+      assertEquals("the seat is taken", send(office, lateHold));
       Waiting.untilAsserted(() -> assertEquals("[B5 sold]", send(office, list)));
     }
   }

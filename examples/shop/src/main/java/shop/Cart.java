@@ -156,8 +156,7 @@ public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, C
         .onCommand(Add.class, this::onAdd)
         .onCommand(CheckOut.class, this::onCheckOut)
         .onCommand(Answer.class, this::onAnswer)
-        .onCommand(
-            Expire.class, it -> Effect().persist(new Reopened("The reservation has expired.")))
+        .onCommand(Expire.class, (cart, expire) -> onExpire(cart))
         .onCommand(Pay.class, this::onPay)
         .onCommand(Charged.class, this::onCharged)
         .onCommand(ChargeFailed.class, this::onChargeFailed)
@@ -187,6 +186,13 @@ public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, C
     return cart.status() == Status.OPEN && !cart.lines().isEmpty()
         ? accept(new CheckedOut(clock.instant().plus(reservationTime)), checkOut.replyTo())
         : refuse("Only an open cart with something in it can be checked out.", checkOut.replyTo());
+  }
+
+  /** A release that does not know the timer cancels nothing, so the cart may be paid by now. */
+  private Effect<Event, CartState> onExpire(CartState cart) {
+    return cart.status() == Status.RESERVING || cart.status() == Status.RESERVED
+        ? Effect().persist(new Reopened("The reservation has expired."))
+        : Effect().none();
   }
 
   /** Other items may still answer when one has refused, or when the reservation has expired. */
