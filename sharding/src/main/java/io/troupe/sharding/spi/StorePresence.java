@@ -29,6 +29,11 @@ public final class StorePresence {
             .anyMatch(key -> config.getString(key).startsWith("troupe.sharding."));
   }
 
+  /** Returns whether a store has this name for its ring group, or for the group of a shard. */
+  public static boolean isGroupOfStore(String name) {
+    return name.matches("ring|shard-\\d+");
+  }
+
   /** Returns whether the store runs in {@code system}. Waits if it is just being started. */
   public static boolean isStarted(ActorSystem<?> system) {
     return StoreNode.isStarted(system);

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node a, which is named first, does not know the members of the group. Node c does. */
 @Tag("ci")
@@ -100,6 +102,15 @@ class GroupCommandTest {
         .contains("the members are a, c, d");
 
     assertThat(a.requests()).filteredOn(request -> request.startsWith("GET")).hasSize(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"add", "remove"})
+  void a_change_without_the_name_of_a_group_asks_no_node(String verb) {
+    Ran ran = Ran.at(a.address(), "group", verb, "--node", "b", "--node", "c");
+
+    assertThat(ran.failed(2)).contains("NAME");
+    assertThat(a.requests()).isEmpty();
   }
 
   @Test

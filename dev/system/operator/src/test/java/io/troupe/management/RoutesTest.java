@@ -14,7 +14,6 @@ import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -78,15 +77,21 @@ class RoutesTest {
   }
 
   @Test
-  void members_that_the_leader_does_not_have_are_neither_changed_nor_confirmed() {
+  void members_that_the_leader_does_not_have_are_not_confirmed() {
     String members = "/troupe/groups/ring/members?";
 
-    for (String query : List.of("voters=" + self() + "&from=gone", "from=gone")) {
-      ManagementClient.send(node.port(), "PUT", members + query, "")
-          .assertRefused(409, "starts from [gone], but the members are " + self());
-    }
+    ManagementClient.send(node.port(), "PUT", members + "from=gone", "")
+        .assertRefused(409, "starts from [gone], but the members are " + self());
     assertThat(ManagementClient.send(node.port(), "PUT", members + "from=" + self(), "").status())
         .isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ring", "shard-1"})
+  void the_voters_of_a_group_of_the_store_are_not_changed(String group) {
+    String path = "/troupe/groups/" + group + "/members?voters=" + self();
+
+    ManagementClient.send(node.port(), "PUT", path, "").assertRefused(409, "troupe nodes drain");
   }
 
   @Test
@@ -202,7 +207,7 @@ class RoutesTest {
           POST; /troupe/deliveries/drop; {"type":"A","id":"1","number":9999999999999999999}; 400; 0
           POST; /troupe/nodes/a%20b/drain;                '';  400; a b
           PUT;  /troupe/groups/ring/members;              '';  400; exactly one of
-          PUT;  /troupe/groups/ring/members?voters=a,b;   '';  409; even=yes
+          PUT;  /troupe/groups/kv/members?voters=a,b;     '';  409; even=yes
           PUT;  /troupe/groups/ring/members?renewed=a,b;  '';  400; one node
           PUT;  /troupe/groups/ring/members?renewed=a&from=a; ''; 400; ?from
           POST; /troupe/recover; '';                           400; Send a JSON object

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
     description = {
       "See who the members of replicated groups are, and change them while they work.",
       "",
-      "Without a NAME, a command is about all groups of the node that is asked."
+      "Without a NAME, status, replace and recover are about all groups of the node that is asked."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -115,8 +115,7 @@ public final class GroupCommand {
         "They receive the state first, and vote when they have it."
       })
   int add(
-      @Parameters(paramLabel = "NAME", arity = "0..1", description = "The group. Default: all.")
-          @Nullable String name,
+      @Parameters(paramLabel = "NAME", description = "The group.") String name,
       @Option(
               names = "--node",
               paramLabel = "NODE",
@@ -148,8 +147,7 @@ public final class GroupCommand {
       mixinStandardHelpOptions = true,
       description = "Remove members. Their copies of the group's data are useless afterwards.")
   int remove(
-      @Parameters(paramLabel = "NAME", arity = "0..1", description = "The group. Default: all.")
-          @Nullable String name,
+      @Parameters(paramLabel = "NAME", description = "The group.") String name,
       @Option(
               names = "--node",
               paramLabel = "NODE",
@@ -277,30 +275,28 @@ public final class GroupCommand {
     return ExitCode.OK;
   }
 
-  private int change(@Nullable String name, boolean even, Change change) throws CommandFailure {
-    for (String each : names(name)) {
-      GroupView group = currentViewOf(each);
-      List<String> target = change.apply(group.next()).stream().sorted().toList();
-      if (target.equals(group.next())) {
-        confirm(group);
-        say(group.group() + ": nothing to do, the members are " + members(group));
-        continue;
-      }
-      say(group.group() + ": " + members(group) + " -> " + String.join(", ", target));
-      if (target.size() % 2 == 0 && !even) {
-        throw CommandFailure.usage(
-            "%d members tolerate the loss of %d, no more than %d members do: add --node or --instead-of, or --even"
-                .formatted(target.size(), (target.size() - 1) / 2, target.size() - 1));
-      }
-      put(
-          group,
-          "members?voters="
-              + Request.encoded(String.join(",", target))
-              + "&from="
-              + Request.encoded(String.join(",", group.next()))
-              + (even ? "&even=yes" : ""));
-      awaitSettled(group, target::equals);
+  private int change(String name, boolean even, Change change) throws CommandFailure {
+    GroupView group = currentViewOf(name);
+    List<String> target = change.apply(group.next()).stream().sorted().toList();
+    if (target.equals(group.next())) {
+      confirm(group);
+      say(group.group() + ": nothing to do, the members are " + members(group));
+      return ExitCode.OK;
     }
+    say(group.group() + ": " + members(group) + " -> " + String.join(", ", target));
+    if (target.size() % 2 == 0 && !even) {
+      throw CommandFailure.usage(
+          "%d members tolerate the loss of %d, no more than %d members do: add --node or --instead-of, or --even"
+              .formatted(target.size(), (target.size() - 1) / 2, target.size() - 1));
+    }
+    put(
+        group,
+        "members?voters="
+            + Request.encoded(String.join(",", target))
+            + "&from="
+            + Request.encoded(String.join(",", group.next()))
+            + (even ? "&even=yes" : ""));
+    awaitSettled(group, target::equals);
     return ExitCode.OK;
   }
 

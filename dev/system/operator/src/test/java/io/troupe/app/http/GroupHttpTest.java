@@ -7,6 +7,10 @@ import io.troupe.app.cli.TroupeCommand;
 import io.troupe.app.node.AppNode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +57,23 @@ class GroupHttpTest {
     assertThat(answer.text()).containsPattern("kv +.*node-1").containsPattern("shard-2 +.*node-1");
   }
 
+  @Test
+  void a_change_that_starts_from_other_members_is_refused() throws Exception {
+    URI uri =
+        URI.create(
+            "http://127.0.0.1:%d/troupe/groups/kv/members?voters=node-1&from=gone"
+                .formatted(nodes.getFirst().httpAddress().getPort()));
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      HttpResponse<String> answer =
+          client.send(
+              HttpRequest.newBuilder(uri).PUT(HttpRequest.BodyPublishers.noBody()).build(),
+              HttpResponse.BodyHandlers.ofString());
+
+      assertThat(answer.statusCode()).isEqualTo(409);
+      assertThat(answer.body()).contains("starts from [gone], but the members are node-1");
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -82,6 +103,7 @@ class GroupHttpTest {
         "add kv --node node-9 --even | 1 | This node has never met node-9",
         "add kv --node node-9 --instead-of node-1 | 1 | This node has never met node-9",
         "remove kv --node node-1  | 2 | that would leave the group without members",
+        "add ring --node node-9 --even | 1 | belongs to the store",
         "replace kv --node node-1 | 1 | only another voter can be renewed",
         "replace kv --node node-9 | 2 | node-9 is not a member: use add",
         "transfer kv --node node-9 | 1 | node-9 is not a member of kv, only [node-1] are",

@@ -47,7 +47,7 @@ final class AllRoutes {
     RoleRoute.addTo(router);
     new NodeRoutes(system, store, dashboard::problems).addTo(router);
     Doctor.get(system).addTo(router, store);
-    new GroupRoutes(system).addTo(router);
+    new GroupRoutes(system, store).addTo(router);
     new JobRoutes(store, jobs).addTo(router);
     new MendRoutes(system, store, jobs, locations).addTo(router);
     new DataRoutes(store, jobs, locations).addTo(router);

@@ -12,6 +12,7 @@ import io.troupe.management.spi.Problem;
 import io.troupe.management.spi.Router;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.sharding.spi.StorePresence;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +26,11 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** The groups of this node, and changes of their members and leaders. */
 public final class GroupRoutes {
   private final ActorSystem<?> system;
+  private final Store store;
 
-  public GroupRoutes(ActorSystem<?> system) {
+  public GroupRoutes(ActorSystem<?> system, Store store) {
     this.system = system;
+    this.store = store;
   }
 
   public void addTo(Router router) {
@@ -37,7 +40,7 @@ public final class GroupRoutes {
     router.get("/troupe/groups/{name}", Access.OPEN, call -> status(call.segment("name")));
     // Takes `?voters=a,b,c`, `?renewed=c` or `?alone=a`, and answers the members as a text.
     // `&even=yes` allows an even number. With `&from=a,b`, 409 unless the leader has these members;
-    // `?from=a,b` alone only checks that.
+    // `?from=a,b` alone only checks that. The store's own groups take no `?voters`.
     router.put("/troupe/groups/{name}/members", call -> change(call.segment("name"), call));
     // Takes `?to=NODE`. Answers 202: the leader, which must be the node asked, tries to hand over.
     router.put("/troupe/groups/{name}/leader", call -> transfer(call.segment("name"), call));
@@ -90,6 +93,14 @@ public final class GroupRoutes {
     }
     if (from.isPresent() && voters.isEmpty()) {
       return Problem.badRequest("Give ?from alone, or together with ?voters.").toStage();
+    }
+    if (voters.isPresent() && StorePresence.isGroupOfStore(name) && !store.isAbsent()) {
+      return notChanged(
+              "The group "
+                  + name
+                  + " belongs to the store, which places its replicas itself. Use `troupe nodes"
+                  + " drain`, `troupe nodes admit` or `troupe replicas`.")
+          .toStage();
     }
     List<NodeId> named = nodes(voters.or(() -> renewed).or(() -> alone).get());
     int size = named.size();
