@@ -99,7 +99,7 @@ public final class GroupRoutes {
               "The group "
                   + name
                   + " belongs to the store, which places its replicas itself. Use `troupe nodes"
-                  + " drain`, `troupe nodes admit` or `troupe replicas`.")
+                  + " drain NODE`, `troupe nodes admit NODE` or `troupe replicas`.")
           .toStage();
     }
     List<NodeId> named = nodes(voters.or(() -> renewed).or(() -> alone).get());
