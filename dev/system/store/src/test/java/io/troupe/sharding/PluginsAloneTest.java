@@ -107,7 +107,7 @@ class PluginsAloneTest {
           a seed node with only the jar          | node-1 | false | troupe { node-id = "", sharding.founding-nodes = [] } | false
           a test without a network               | node-1 | true  | pekko.actor.provider = local    | false
           a founder that opts out                | node-1 | true  | troupe.sharding.auto-start = off | false
-          a plugin under another id              | node-2 | false | own = ${troupe.sharding.journal}, pekko.persistence.journal.plugin = own | true
+          a plugin under another id              | node-2 | false | own = ${troupe.sharding.journal} { shares-data = on }, pekko.persistence.journal.plugin = own | true
           """)
   void the_store_starts_with_the_system_only_on_a_node_that_holds_shards(
       String kind, String node, boolean isDefaultJournal, String settings, boolean starts) {

@@ -24,7 +24,6 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
-import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -42,8 +41,6 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterShardingSetup;
 import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
-import org.apache.pekko.persistence.Persistence;
-import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -239,38 +236,6 @@ class SwitchTest {
 
       assertThat(startClassic(cluster.start("node-1", "pekko.extensions = " + eager), "Cart"))
           .startsWith(ON_TROUPE);
-    }
-  }
-
-  @Test
-  void a_second_plugin_id_in_the_configuration_is_refused_unless_it_shares_data() {
-    for (String plugin : List.of("journal", "snapshot-store", "durable-state")) {
-      String second = "tenants.b = ${troupe.sharding." + plugin + "}";
-
-      assertThatThrownBy(() -> Troupe.check("tenants", switched(second)))
-          .isInstanceOf(TroupeConfigurationException.class)
-          .hasMessageContainingAll(
-              "troupe.sharding." + plugin + " and tenants.b", "tenants.b.shares-data = on");
-      Troupe.check("tenants", switched(second + " { shares-data = on }"));
-      Troupe.check("tenants", switched(second + "\ntroupe.sharding.switch.enabled = off"));
-    }
-  }
-
-  @Test
-  void a_second_journal_that_code_configures_does_not_start() {
-    try (Rig cluster = Rig.of(1).settings(INCLUDE + NodeSettings.NO_NETWORK).startUnready()) {
-      ActorSystem<?> node = cluster.system();
-      Config tenant =
-          node.settings().config().getConfig("troupe.sharding.journal").atPath("tenant");
-
-      LoggingTestKit.empty()
-          .withCustom(event ->
-              event
-                  .getThrowable()
-                  .map(Throwables::getStackTrace)
-                  .orElse("")
-                  .contains("tenant.shares-data = on"))
-          .expect(node, () -> Persistence.get(node).journalFor("tenant", tenant));
     }
   }
 

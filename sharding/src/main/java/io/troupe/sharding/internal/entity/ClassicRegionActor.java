@@ -21,7 +21,6 @@ final class ClassicRegionActor extends AbstractActor {
   private final Differences differences;
   private final Measurements.OfType measured;
   private final Consumer<ActorRef> onStop;
-  private final ShardIds shardIds;
 
   private ClassicRegionActor(
       ActorRef region,
@@ -36,8 +35,6 @@ final class ClassicRegionActor extends AbstractActor {
     this.differences = differences;
     this.measured = measured;
     this.onStop = onStop;
-    this.shardIds =
-        new ShardIds(extractor::shardIdOf, () -> differences.reportSharedEntity(extractor.type()));
   }
 
   static Props create(
@@ -77,7 +74,6 @@ final class ClassicRegionActor extends AbstractActor {
     if (addressed.isEmpty()) {
       measured.dropped();
     } else {
-      shardIds.check(addressed.get().entityId(), message);
       forward(addressed.get());
     }
   }

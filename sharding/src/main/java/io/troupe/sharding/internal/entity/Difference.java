@@ -8,9 +8,6 @@ public enum Difference {
   SHARDS(
       "has no effect: entities are divided among the shards of troupe.sharding.shards, by a hash of"
           + " their type and id"),
-  SHARED_ENTITY(
-      "puts one entity id into several shards. Cluster Sharding runs an entity in each, and Troupe"
-          + " one for all their messages: make the shard id a part of the entity id"),
   DEPLOYMENT(
       "has paths below Cluster Sharding's guardian, which do not name Troupe's entities or their"
           + " children: give these actors their dispatcher, mailbox or router in their Props"),

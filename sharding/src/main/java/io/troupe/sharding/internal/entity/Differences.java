@@ -211,10 +211,6 @@ public final class Differences {
     }
   }
 
-  void reportSharedEntity(String type) {
-    report("the extractor of entity type " + type, Difference.SHARED_ENTITY);
-  }
-
   void reportProxy() {
     if (holdsShards) {
       report("startProxy", Difference.PROXY);

@@ -251,7 +251,8 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
     return switch (manifest) {
       case "F" -> new FindHost(origin(read));
       case "H" -> new HostFound(origin(read), read.getHost(), read.getHasType(), leader(read));
-      case "T" -> new ToHost(origin(read), read.getHost(), message(read), read.getSupport());
+      case "T" ->
+          new ToHost(origin(read), read.getHost(), message(read)).withSupport(read.getSupport());
       case "R" -> new Returned(origin(read), message(read));
       default ->
           throw new IllegalArgumentException(

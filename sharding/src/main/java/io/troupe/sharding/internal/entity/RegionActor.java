@@ -315,6 +315,7 @@ final class RegionActor extends AbstractBehavior<Object> {
       extractor
           .open(envelope, classic)
           .map(sent::withContent)
+          .map(opened -> extractor.shardIdOf(envelope).map(opened::withShardId).orElse(opened))
           .ifPresentOrElse(hosts::onToHost, measured::dropped);
     }
     return this;

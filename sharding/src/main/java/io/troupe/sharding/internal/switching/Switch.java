@@ -57,10 +57,10 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
 
   @Override
   public List<String> check(Config config) {
+    PluginIds.checkSections(config);
     if (!SwitchSettings.read(config).isEnabled()) {
       return List.of();
     }
-    PluginIds.checkSections(config);
     Set<String> replaced = ReplacedPlugins.namedIn(config);
     String journal = config.getString(JOURNAL);
     boolean isForTests =

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
 import java.util.Optional;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -156,7 +158,7 @@ class StartTest extends Cases {
   }
 
   @Case
-  Object one_id_in_two_shards_is_kept_apart_or_reported(Run run) {
+  Object one_id_in_two_shards_is_kept_apart_or_refused(Run run) {
     ActorRef region =
         start(
             run,
@@ -176,11 +178,22 @@ class StartTest extends Cases {
                 return ((Counter.Envelope) message).command().equals("add") ? "north" : "south";
               }
             });
+    TestProbe<DeadLetter> dropped = run.probe();
+    run.onEachNode(node ->
+        Adapter.toClassic(node)
+            .eventStream()
+            .subscribe(Adapter.toClassic(dropped.getRef()), DeadLetter.class));
     ask(region, "get");
-    ask(region, "add");
-    return run.isTroupe()
-        ? isLogged(run.system(), "the extractor of entity type " + run.typeName() + " ")
-        : ask(region, "get").equals(0);
+    if (run.isTroupe()) {
+      region.tell(new Counter.Envelope("1", "add"), ActorRef.noSender());
+      assertThat(ask(region, "get")).isEqualTo(0);
+      Waiting.untilAsserted(() ->
+          assertThat(dropped.receiveMessage().message().toString())
+              .contains("make the shard id a part of the entity id"));
+    } else {
+      ask(region, "add");
+    }
+    return ask(region, "get");
   }
 
   private record Spawn(org.apache.pekko.actor.typed.ActorRef<String> threads)

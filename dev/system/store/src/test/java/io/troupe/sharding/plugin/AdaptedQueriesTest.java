@@ -57,6 +57,7 @@ class AdaptedQueriesTest {
                     """
                     pekko.persistence.journal.plugin = bank.journal
                     bank.journal = ${troupe.sharding.journal} {
+                      shares-data = on
                       event-adapters.split = "%s"
                       event-adapter-bindings { "java.lang.String" = split }
                     }

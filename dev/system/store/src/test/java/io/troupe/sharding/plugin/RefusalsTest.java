@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.Troupe;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
@@ -16,8 +18,6 @@ import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.rig.samples.Sheet;
 import io.troupe.sharding.LoggedWarnings;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.ShardingAdmin;
-import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -44,7 +45,6 @@ import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.SaveSnapshotFailure;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotProtocol;
-import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.journal.WriteEventAdapter;
 import org.apache.pekko.persistence.query.Offset;
@@ -55,6 +55,7 @@ import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.RecoveryFailed;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.apache.pekko.testkit.javadsl.TestKit;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
@@ -71,9 +72,6 @@ class RefusalsTest extends OnJournal {
             """
             troupe.sharding.journal.event-adapters.failing = "%s"
             troupe.sharding.journal.event-adapter-bindings { "java.lang.Integer" = failing }
-            second.journal = ${troupe.sharding.journal}
-            second.snapshots = ${troupe.sharding.snapshot-store}
-            second.states = ${troupe.sharding.durable-state}
             sharing.journal = ${troupe.sharding.journal} { shares-data = on }
             """
                 .formatted(FailingAdapter.class.getName()))
@@ -229,30 +227,49 @@ class RefusalsTest extends OnJournal {
   }
 
   @Test
-  void a_second_plugin_id_finds_the_data_of_the_first_and_is_reported_unless_it_is_meant_to() {
-    var load = new SnapshotProtocol.LoadSnapshot(id, SnapshotSelectionCriteria.latest(), 1);
+  void a_second_plugin_id_in_the_configuration_is_refused_unless_it_shares_data() {
+    for (String plugin : List.of("journal", "snapshot-store", "durable-state")) {
+      for (String isSwitched : List.of("on", "off")) {
+        String second =
+            "troupe.sharding.switch.enabled = %s, tenants.b = ${troupe.sharding.%s}"
+                .formatted(isSwitched, plugin);
+
+        assertThatThrownBy(() -> check(second))
+            .isInstanceOf(TroupeConfigurationException.class)
+            .hasMessageContainingAll(
+                "troupe.sharding." + plugin + " and tenants.b", "tenants.b.shares-data = on");
+        check(second + " { shares-data = on }");
+      }
+    }
+  }
+
+  private static void check(String settings) {
+    Troupe.check("tenants", ConfigFactory.load(ConfigFactory.parseString(settings)));
+  }
+
+  @Test
+  void a_second_journal_that_code_configures_does_not_start() {
+    var system = journal.system();
+    Config tenant =
+        system.settings().config().getConfig("troupe.sharding.journal").atPath("tenant");
+
+    LoggingTestKit.empty()
+        .withCustom(event ->
+            event
+                .getThrowable()
+                .map(Throwables::getStackTrace)
+                .orElse("")
+                .contains("tenant.shares-data = on"))
+        .expect(
+            Adapter.toTyped(system), () -> Persistence.get(system).journalFor("tenant", tenant));
+  }
+
+  @Test
+  void a_second_plugin_id_that_shares_data_finds_the_data_of_the_first() {
     journal.write(id, WRITER, 1, 1);
 
-    try (LoggedWarnings warnings = new LoggedWarnings(journal.system().name())) {
-      assertThat(List.of(firstOfReplay("second.journal"), firstOfReplay("sharing.journal")))
-          .hasOnlyElementsOfType(JournalProtocol.ReplayedMessage.class);
-      ask(snapshots("second.snapshots"), load, SnapshotProtocol.LoadSnapshotResult.class);
-      get(states("second.states").getObject(id));
-
-      assertThat(String.join("\n", warnings.lines()))
-          .contains(
-              "second.journal.shares-data = on",
-              "second.snapshots.shares-data = on",
-              "second.states.shares-data = on")
-          .doesNotContain("sharing.journal");
-    }
-    ShardingAdmin admin = ShardingAdmin.get(Adapter.toTyped(journal.system()));
-    Waiting.untilAsserted(() ->
-        assertThat(String.join("\n", Waiting.untilPresent("health", admin::health).problems()))
-            .contains(
-                "troupe.sharding.journal and second.journal",
-                "troupe.sharding.snapshot-store and second.snapshots",
-                "troupe.sharding.durable-state and second.states"));
+    assertThat(firstOfReplay("sharing.journal"))
+        .isInstanceOf(JournalProtocol.ReplayedMessage.class);
   }
 
   @Test

@@ -31,6 +31,9 @@ final class EntityActors {
     private final ActorRef actor;
     private long usedNanos;
 
+    /** The shard that a classic extractor has named in the first message. */
+    private @Nullable String shardId;
+
     /** The messages for the next incarnation, once this one was sent its stop message. */
     private @Nullable List<ToHost> buffer;
 
@@ -108,6 +111,15 @@ final class EntityActors {
     return entity;
   }
 
+  /** Returns whether a message names another shard than the earlier messages of its entity. */
+  boolean namesOtherShard(ToHost sent) {
+    if (sent.shardId() == null) {
+      return false;
+    }
+    Active entity = entities.get(sent.message().entityId());
+    return entity != null && entity.shardId != null && !entity.shardId.equals(sent.shardId());
+  }
+
   /**
    * Gives an entity a message, and starts it if need be, both in the message's trace. Returns false
    * if the buffer is full.
@@ -124,6 +136,9 @@ final class EntityActors {
   private boolean tellOrBuffer(ToHost sent) {
     EntityMessage message = sent.message();
     Active entity = active(message.entityId());
+    if (entity.shardId == null) {
+      entity.shardId = sent.shardId();
+    }
     if (entity.buffer != null) {
       if (buffered >= maxBuffered) {
         return false;

@@ -335,6 +335,12 @@ final class HostActor implements ConfirmationRounds.Host {
     if (setup.lease().hasEnded()) {
       drop(message, "this node lost their shard while it was delivering them");
       return false;
+    } else if (entities.namesOtherShard(message)) {
+      drop(
+          message,
+          "the extractor gives a running entity another shard id, and Troupe has one entity for"
+              + " each id: make the shard id a part of the entity id");
+      return false;
     } else if (!entities.deliver(message)) {
       drop(message, "the buffer for entities that are being passivated is full");
       return false;

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.routing;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
 import org.apache.pekko.actor.WrappedMessage;
+import org.jspecify.annotations.Nullable;
 
 /** The messages between a {@link Route} and the region that hosts its shard's entities. */
 public sealed interface RegionMessage {
@@ -39,15 +40,18 @@ public sealed interface RegionMessage {
    *
    * @param support the number of the support that the route's node gave the host's node when this
    *     message left; 0 if it brings none
+   * @param shardId that the classic extractor of the host's region finds in the message; it does
+   *     not travel between nodes
    */
-  record ToHost(Origin origin, long host, EntityMessage message, long support)
+  record ToHost(
+      Origin origin, long host, EntityMessage message, long support, @Nullable String shardId)
       implements RegionMessage, WrappedMessage {
     public ToHost(Origin origin, long host, EntityMessage message) {
-      this(origin, host, message, 0);
+      this(origin, host, message, 0, null);
     }
 
     public ToHost withSupport(long number) {
-      return new ToHost(origin, host, message, number);
+      return new ToHost(origin, host, message, number, shardId);
     }
 
     public Returned returned() {
@@ -56,7 +60,11 @@ public sealed interface RegionMessage {
 
     /** Returns the same with what was found in its envelope. */
     public ToHost withContent(Object content) {
-      return new ToHost(origin, host, message.withContent(content), support);
+      return new ToHost(origin, host, message.withContent(content), support, shardId);
+    }
+
+    public ToHost withShardId(String named) {
+      return new ToHost(origin, host, message, support, named);
     }
   }
 

@@ -50,7 +50,7 @@ public final class EventStorage {
 
   /** Returns the storage of the journal with this section and id. */
   public static EventStorage ofJournal(ActorSystem system, Config config, String id) {
-    Plugins.get(system).ids().starts(config, id, PluginIds.Kind.JOURNAL);
+    PluginIds.check(config, id, PluginIds.Kind.JOURNAL);
     return new EventStorage(system, Plugins.of(system, id));
   }
 

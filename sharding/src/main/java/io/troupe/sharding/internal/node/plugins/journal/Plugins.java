@@ -36,7 +36,6 @@ public final class Plugins implements Extension {
         public Plugins createExtension(ActorSystem<?> system) {
           StoreNode store = StoreNode.get(system);
           Plugins plugins = new Plugins(system, store.run(), store.shards());
-          store.health().problems().add("the plugin ids", plugins.ids::problems);
           store.health().problems().add("the readers", plugins.readersBehind::problems);
           return plugins;
         }
@@ -60,7 +59,6 @@ public final class Plugins implements Extension {
   private final Recoveries recoveries = new Recoveries();
   private final IdsFromPaths idsFromPaths = new IdsFromPaths();
   private final BlockedCallers callers;
-  private final PluginIds ids;
   private final Claims claims;
   private final RepeatedFailures readersBehind;
 
@@ -71,7 +69,6 @@ public final class Plugins implements Extension {
     this.run = run;
     this.access = access;
     this.callers = new BlockedCallers(system.scheduler());
-    this.ids = new PluginIds(system.settings().config());
     this.executor = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
     this.claims = new Claims(this);
     this.readersBehind = new RepeatedFailures(1, run.clock());
@@ -133,10 +130,6 @@ public final class Plugins implements Extension {
   /** Returns the queries that fail, as their offsets lie before the end of a copy. */
   public RepeatedFailures readersBehind() {
     return readersBehind;
-  }
-
-  PluginIds ids() {
-    return ids;
   }
 
   IdsFromPaths idsFromPaths() {

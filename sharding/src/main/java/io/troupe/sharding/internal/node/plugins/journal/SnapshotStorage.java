@@ -36,8 +36,8 @@ public final class SnapshotStorage {
 
   /** Makes the storage of the snapshot store with this section and id. */
   public SnapshotStorage(ActorSystem system, Config config, String id) {
+    PluginIds.check(config, id, PluginIds.Kind.SNAPSHOTS);
     this.plugins = Plugins.of(system, id);
-    plugins.ids().starts(config, id, PluginIds.Kind.SNAPSHOTS);
     this.payloads = new PayloadCodec(system);
     this.pending = new Pending(plugins.executor());
   }

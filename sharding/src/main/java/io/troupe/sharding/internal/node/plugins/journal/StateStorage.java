@@ -39,8 +39,8 @@ public final class StateStorage {
 
   /** Makes the storage of the state store with this section and id. */
   public StateStorage(ActorSystem system, Config config, String id) {
+    PluginIds.check(config, id, PluginIds.Kind.STATES);
     this.plugins = Plugins.of(system, id);
-    plugins.ids().starts(config, id, PluginIds.Kind.STATES);
     this.payloads = new PayloadCodec(system);
     this.owners = new StateOwners(plugins.shards().hosted());
     this.pending = new Pending(plugins.executor());
