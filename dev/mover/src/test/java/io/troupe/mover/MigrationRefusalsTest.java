@@ -62,7 +62,7 @@ class MigrationRefusalsTest {
       assertThat(next.migration().phase()).isEqualTo(Phase.WAITING);
     }
     try (ShopNode next =
-        ShopNode.switched(url, data, "troupe.sharding.switch.replaces = cassandra")) {
+        ShopNode.switched(url, data, "troupe.sharding.switch.replaces = [cassandra, -jdbc]")) {
       assertThat(refusal(next.admin().startMigration(progress -> {})))
           .contains("has no journal", "cassandra");
     }

@@ -4,7 +4,9 @@ import static io.troupe.mover.ShopNode.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.troupe.sharding.spi.StorePresence;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.Troupe;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,9 +16,15 @@ import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The key that names the replaced plugins, and the switch without it. */
 class ReplacedPluginsTest {
+  private static final String KEY = "troupe.sharding.switch.replaces";
+  private static final String ON_PEKKO = "troupe.sharding.switch.on-pekko = [Cart]";
+
   private final String url = BothStores.newDatabase(Optional.empty());
 
   @TempDir Path data;
@@ -26,6 +34,8 @@ class ReplacedPluginsTest {
     Map.of(
             "replaces = jbdc", "jbdc is not the id of another plugin",
             "replaces = [jdbc, nothing]", "but not both",
+            "replaces = [-jdbc, nothing]", "but not both",
+            "replaces = [jdbc, -jdbc-journal]", "both replaces and leaves jdbc-journal",
             "replaces = jdbc, on-pekko = [Cart]", "need the real plugins",
             "replaces = jdbc, enabled = off", "it needs the switch",
             "replaces = [jdbc, pekko.persistence.journal.inmem]", "are of one kind")
@@ -49,9 +59,72 @@ class ReplacedPluginsTest {
   }
 
   @Test
-  void without_the_key_the_store_is_open_and_says_what_is_left_behind() {
+  void a_database_that_the_switch_leaves_behind_refuses_the_start_and_nothing_is_written() {
+    assertThatThrownBy(() -> ShopNode.switched(url, data, "").close())
+        .isInstanceOf(TroupeConfigurationException.class)
+        .hasMessageContainingAll("jdbc-journal", KEY + " = [jdbc]", KEY + " = [-jdbc]");
+    assertThatThrownBy(() -> ShopNode.switched(url, data, ON_PEKKO).close())
+        .hasMessageContaining(KEY + " = [-jdbc]")
+        .hasMessageNotContaining("= [jdbc]");
+    assertThat(data).isEmptyDirectory();
+  }
+
+  @Test
+  void durable_states_that_the_key_does_not_name_refuse_the_start() {
+    String named = KEY + " = [jdbc-journal, jdbc-snapshot-store";
+
+    assertThatThrownBy(() -> ShopNode.switched(url, data, named + "]").close())
+        .hasMessageContainingAll(
+            named + ", jdbc-durable-state-store]", named + ", -jdbc-durable-state-store]");
+    ShopNode.switched(url, data, named + ", -jdbc-durable-state-store]").close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          pekko.persistence.journal.leveldb.dir = events      | pekko.persistence.journal.leveldb
+          pekko.persistence.snapshot-store.local.dir = states | pekko.persistence.snapshot-store.local
+          troupe.persistence.leveldb.journal.dir = events     | troupe.persistence.leveldb.journal
+          own = ${jdbc-journal} { use-shared-db = slick }     | own
+          jdbc-snapshot-store.use-shared-db = slick           | jdbc
+          pekko-persistence-jdbc.database-provider-fqcn = Own | jdbc
+          """)
+  void each_plugin_that_is_set_up_must_be_named(String settings, String name) {
+    assertThatThrownBy(() -> check(settings)).hasMessageContaining(KEY + " = [-" + name + "]");
+    check(settings + "\n" + KEY + " = -" + name);
+    check(settings + "\n" + KEY + " = nothing");
+    check(settings + "\ntroupe.sharding.switch.enabled = off");
+  }
+
+  /** JDBC's plugins are on the class path here, and so are those of Pekko and of Troupe. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "troupe.persistence.leveldb.journal.native = off",
+        "pekko.persistence.journal.inmem.test-serialization = on",
+        "jdbc-journal.use-shared-db = slick, pekko.persistence.journal.plugin = jdbc-journal",
+        "jdbc-snapshot-store.use-shared-db = slick, pekko.persistence.journal.plugin ="
+            + " pekko.persistence.journal.inmem",
+        "log = ${troupe.persistence.leveldb.journal} { dir = log }, troupe.log.journal-plugin-id ="
+            + " log"
+      })
+  void a_plugin_that_is_not_set_up_or_stays_in_use_needs_no_key(String settings) {
+    check(settings);
+  }
+
+  private static void check(String settings) {
+    String include = "include required(classpath(\"troupe-switch.conf\"))\n";
+    Troupe.check("shop", ConfigFactory.load(ConfigFactory.parseString(include + settings)));
+  }
+
+  @Test
+  void with_the_database_left_by_name_the_store_is_open() {
     try (ShopNode node =
-        ShopNode.switched(url, data, "jdbc-read-journal = ${troupe.sharding.query}")) {
+        ShopNode.switched(
+            url, data, KEY + " = -jdbc, jdbc-read-journal = ${troupe.sharding.query}")) {
       Shop.createTables(node.system());
       Shop.startCarts(node.system());
       Shop.startProjection(node.system());
@@ -59,10 +132,6 @@ class ReplacedPluginsTest {
       assertThat(node.pay("anna", 5)).isEqualTo(5);
       Waiting.until(
           "the projection reads Troupe's section under the old id", () -> Shop.total(url) == 5);
-      assertThat(StorePresence.notices(node.system()))
-          .singleElement()
-          .asString()
-          .contains("jdbc-journal are left behind", "troupe.sharding.switch.replaces = jdbc");
       assertThat(node.findings()).isEmpty();
       assertThat(refusal(node.admin().startMigration(progress -> {})))
           .contains("troupe.sharding.switch.replaces");

@@ -82,11 +82,6 @@ public final class Checkup {
     long storedBytes = StoreNode.get(system).health().storedBytes();
     MachineChecks.run(Machine.read(ReplicaHost.get(system).directory(""), storedBytes), results);
     SettingChecks.run(config, host, Instant.now(), results);
-    for (String notice : StorePresence.notices(system)) {
-      results
-          .findings()
-          .add(FindingCode.JOURNAL_LEFT_BEHIND.of(notice, "set `troupe.sharding.switch.replaces`"));
-    }
     management
         .gap()
         .map(gap ->

@@ -5,7 +5,6 @@ import io.troupe.actors.spi.ConfigLists;
 import io.troupe.sharding.Migration;
 import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.migration.MigrationStatus;
-import io.troupe.sharding.internal.migration.ReplacedPlugins;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Finding;
 import java.util.List;
@@ -58,12 +57,6 @@ public final class StorePresence {
         .migrationGate()
         .known()
         .map(record -> MigrationStatus.of(record, store.run().currentMillis()));
-  }
-
-  /** Returns what the operator should know of the configuration, and is no problem of health. */
-  public static List<String> notices(ActorSystem<?> system) {
-    return ReplacedPlugins.leftBehind(
-        system.settings().config(), system.dynamicAccess().classLoader());
   }
 
   /** Returns the codes that health can report, with their severities. */

@@ -85,11 +85,6 @@ public record StatusView(JsonNode json) {
     return Json.texts(json.path("recentProblems"));
   }
 
-  /** Returns what the operator should know, and is no problem. */
-  public List<String> notices() {
-    return Json.texts(json.path("notices"));
-  }
-
   /** Returns the voters of the ring group. */
   public List<String> ringVoters() {
     return Json.texts(json.path("ringVoters"));

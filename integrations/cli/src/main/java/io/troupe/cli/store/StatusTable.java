@@ -21,7 +21,6 @@ final class StatusTable {
             status.nodes().stream().map(StatusTable::row).toList()));
     status.findings().forEach(finding -> print(finding, out));
     status.recentProblems().forEach(out::warning);
-    status.notices().forEach(out::warning);
     if (status.problems().isEmpty()) {
       out.line(status.recentProblems().isEmpty() ? "no problems" : "no problems now");
     }

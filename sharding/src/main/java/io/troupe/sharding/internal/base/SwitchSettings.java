@@ -13,7 +13,8 @@ import java.util.List;
  * @param switchesSingletons whether Pekko's typed singletons do so, too
  * @param onPekko the entity types that stay with Cluster Sharding
  * @param onTroupe the other types; needed only beside {@code onPekko}
- * @param replaces the plugins whose ids mean Troupe, as the user names them
+ * @param replaces the plugins whose ids mean Troupe, and those that are left, as the user names
+ *     them
  */
 public record SwitchSettings(
     boolean isEnabled,
@@ -25,6 +26,9 @@ public record SwitchSettings(
 
   /** The value of {@code replaces} for an application without data in a database. */
   public static final String NOTHING = "nothing";
+
+  /** Stands in {@code replaces} before a plugin that keeps its data and its meaning. */
+  public static final String LEAVE = "-";
 
   public SwitchSettings {
     replaces = List.copyOf(replaces);
@@ -64,14 +68,27 @@ public record SwitchSettings(
     store.require(
         !settings.replacesPlugins() || onPekko.isEmpty(),
         "switch.replaces",
-        "the types in %s.on-pekko need the real plugins: leave one of the two keys out"
+        "the types in %s.on-pekko need the real plugins: leave each, as in -jdbc, or leave on-pekko out"
             .formatted(KEY));
     return settings;
   }
 
   /** Returns whether a new store is closed until it has the data of other plugins. */
   public boolean replacesPlugins() {
-    return !replaces.isEmpty() && !replaces.contains(NOTHING);
+    return !replaced().isEmpty();
+  }
+
+  /** Returns the names in {@code replaces} whose ids mean Troupe. */
+  public List<String> replaced() {
+    return replaces.stream().filter(it -> !it.equals(NOTHING) && !it.startsWith(LEAVE)).toList();
+  }
+
+  /** Returns the names that {@code replaces} leaves, without their sign. */
+  public List<String> left() {
+    return replaces.stream()
+        .filter(it -> it.startsWith(LEAVE))
+        .map(it -> it.substring(LEAVE.length()))
+        .toList();
   }
 
   /**

@@ -113,9 +113,6 @@ public final class MigrationJobs {
                     Set.of(Phase.FOLLOWING, Phase.CUT_OVER, Phase.COMPLETE));
                 if (now.getPhase() == Phase.WAITING) {
                   now.setPhase(Phase.COPYING).setWorker(store.run().self().value());
-                  now.addAllWarnings(
-                      ReplacedPlugins.notReplaced(
-                          system.settings().config(), system.dynamicAccess().classLoader()));
                 }
                 if (!source.equals(MigrationSource.getDefaultInstance())) {
                   now.setSource(source);

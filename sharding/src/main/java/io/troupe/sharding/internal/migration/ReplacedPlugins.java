@@ -1,16 +1,17 @@
 package io.troupe.sharding.internal.migration;
 
-import static java.util.Objects.requireNonNull;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.Printable;
 import io.troupe.persistence.internal.settings.PluginSections;
+import io.troupe.sharding.internal.base.ConfiguredPlugins;
+import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.node.plugins.DerivedPlugins;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ public final class ReplacedPlugins {
   public static Set<String> namedIn(Config config) {
     SwitchSettings settings = SwitchSettings.read(config);
     Set<String> ids = new TreeSet<>();
-    for (String name : settings.replacesPlugins() ? settings.replaces() : List.<String>of()) {
+    for (String name : settings.replaced()) {
       if (FAMILIES.containsKey(name)) {
         ids.addAll(FAMILIES.get(name).keySet());
       } else if (name.matches("[\\w-]+([.][\\w-]+)*")
@@ -103,7 +104,23 @@ public final class ReplacedPlugins {
                 .formatted(Printable.of(name)));
       }
     }
+    for (String id : leftIn(settings)) {
+      if (ids.contains(id)) {
+        throw wrong(
+            "it both replaces and leaves %s. To replace only some plugins of a database, name each by its id"
+                .formatted(id));
+      }
+    }
     return ids;
+  }
+
+  /** A name that is no plugin leaves nothing, so the key can stay when the plugin goes. */
+  private static List<String> leftIn(SwitchSettings settings) {
+    return settings.left().stream()
+        .flatMap(name ->
+            FAMILIES.containsKey(name) ? FAMILIES.get(name).keySet().stream() : Stream.of(name))
+        .sorted()
+        .toList();
   }
 
   /**
@@ -152,7 +169,7 @@ public final class ReplacedPlugins {
                           .formatted(id, config.getAnyRef(id + ".class")))));
     }
     List<String> readJournals =
-        sectionsWithClass(config)
+        ConfiguredPlugins.sections(config)
             .filter(id -> kindOf(config, id, loader).equals(Optional.of(Kind.READ_JOURNAL)))
             .filter(
                 id -> OtherPlugins.journalOf(config, id).filter(plugins::containsKey).isPresent())
@@ -161,25 +178,12 @@ public final class ReplacedPlugins {
     return plugins;
   }
 
-  private static Stream<String> sectionsWithClass(Config config) {
-    return config.entrySet().stream()
-        .filter(entry -> entry.getKey().endsWith(".class"))
-        .filter(entry ->
-            entry.getValue().unwrapped() instanceof String name
-                && !name.startsWith("io.troupe.sharding."))
-        .map(entry -> entry.getKey().replaceFirst("[.]class$", ""))
-        .sorted();
-  }
-
   private static Optional<Kind> kindOf(Config config, String id, ClassLoader loader) {
-    try {
-      Class<?> plugin = Class.forName(config.getString(id + ".class"), false, loader);
-      return Stream.of(Kind.values())
-          .filter(kind -> kind.type.isAssignableFrom(plugin))
-          .findFirst();
-    } catch (ClassNotFoundException | LinkageError missing) {
-      return Optional.empty();
-    }
+    return ConfiguredPlugins.classOf(config, id, loader)
+        .flatMap(plugin ->
+            Stream.of(Kind.values())
+                .filter(kind -> kind.type.isAssignableFrom(plugin))
+                .findFirst());
   }
 
   private static Map<String, String> sourcesOf(Config config, Map<String, Kind> plugins) {
@@ -191,7 +195,7 @@ public final class ReplacedPlugins {
         String earlier = sources.putIfAbsent(kind.name(), REAL + id);
         if (earlier != null && kind != Kind.READ_JOURNAL) {
           throw wrong(
-              "%s and %s are of one kind, and a cluster has one store. Name one of them, and bring the other's data with `troupe copy`"
+              "%s and %s are of one kind, and a cluster has one store. Name one of them, put a minus before the other, and bring its data with `troupe copy`"
                   .formatted(earlier.substring(REAL.length()), id));
         }
       }
@@ -256,56 +260,64 @@ public final class ReplacedPlugins {
   }
 
   /**
-   * Returns a sentence for each journal that a switched application has configured, and has left.
+   * Refuses the plugins of a switched application that may have data, unless the key names or
+   * leaves them. A plugin is left behind only if the default plugin of its kind means Troupe.
+   *
+   * @throws TroupeConfigurationException naming the plugins, and the lines that mend it
    */
-  public static List<String> leftBehind(Config config, ClassLoader loader) {
+  public static void requireNoneLeftBehind(Config config, ClassLoader loader) {
     SwitchSettings settings = SwitchSettings.read(config);
-    if (!settings.isEnabled()
-        || !settings.replaces().isEmpty()
-        || !settings.onPekko().isEmpty()
-        || !DerivedPlugins.isReplicated(
-            config, config.getString("pekko.persistence.journal.plugin"))) {
-      return List.of();
+    if (settings.replaces().contains(SwitchSettings.NOTHING) || hasJournalForTests(config)) {
+      return;
     }
-    return otherPlugins(config, loader, Set.of(Kind.JOURNAL))
-        .map(id ->
-            ("The events in %1$s are left behind: entities recover from Troupe, without the"
-                    + " event adapters of %1$s, and its read journal gets no new event. To keep"
-                    + " them, set %2$s = %3$s, and run `troupe migrate start` on new nodes."
-                    + " Otherwise set %2$s = nothing")
-                .formatted(id, KEY, nameOf(id)))
-        .toList();
+    Set<String> replaced = namedIn(config);
+    Set<String> named = new TreeSet<>(replaced);
+    named.addAll(leftIn(settings));
+    List<String> behind =
+        Stream.of(PluginKind.values())
+            .filter(kind ->
+                replaced.contains(kind.defaultId(config))
+                    || DerivedPlugins.isReplicated(config, kind.defaultId(config)))
+            .flatMap(kind -> ConfiguredPlugins.withData(config, loader, kind).stream())
+            .filter(id -> !id.startsWith(REAL) && !named.contains(id))
+            .toList();
+    if (behind.isEmpty()) {
+      return;
+    }
+    List<String> names = behind.stream().map(id -> nameOf(id, named)).distinct().toList();
+    String toReplace =
+        settings.onPekko().isEmpty()
+            ? " To bring the data into a new store with `troupe migrate`, set %s."
+                .formatted(lineWith(settings, "", names))
+            : "";
+    throw wrong(
+        "the switch would leave the data of %s behind, as actors that name no plugin recover from Troupe.%s To leave the data where it is, set %s"
+            .formatted(
+                String.join(", ", behind),
+                toReplace,
+                lineWith(settings, SwitchSettings.LEAVE, names)));
   }
 
-  /** Returns a sentence for each plugin that may have data, and that the key does not name. */
-  static List<String> notReplaced(Config applied, ClassLoader loader) {
-    return otherPlugins(
-            applied, loader, Set.of(Kind.JOURNAL, Kind.SNAPSHOT_STORE, Kind.STATE_STORE))
-        .map(id -> "the data of %s is not copied, as %s does not name it".formatted(id, KEY))
-        .toList();
+  /** Returns whether the default journal is that of a test, which has no data to keep. */
+  public static boolean hasJournalForTests(Config config) {
+    String journal = PluginKind.JOURNAL.defaultId(config);
+    return journal.startsWith("pekko.persistence.testkit.") || journal.endsWith(".inmem");
   }
 
-  private static Stream<String> otherPlugins(Config config, ClassLoader loader, Set<Kind> kinds) {
-    return sectionsWithClass(config)
-        .filter(id -> !id.startsWith(REAL) && isSetUp(config, id))
-        .filter(id -> kindOf(config, id, loader).filter(kinds::contains).isPresent());
-  }
-
-  /**
-   * Cassandra's journal is set up in the section of its driver. Journals for tests hold nothing.
-   */
-  private static boolean isSetUp(Config config, String id) {
-    return nameOf(id).equals("cassandra")
-        || (!config.getString(id + ".class").matches(".*[.](inmem|testkit)[.].*|io[.]troupe[.].*")
-            && config.getConfig(sharedSectionOf(id)).entrySet().stream()
-                .anyMatch(entry -> !PluginSections.isDefault(entry.getValue())));
-  }
-
-  private static String nameOf(String id) {
-    return FAMILIES.keySet().stream()
-        .filter(name -> requireNonNull(FAMILIES.get(name)).containsKey(id))
+  /** Returns the family of a plugin, unless the key has single plugins of that family. */
+  private static String nameOf(String id, Set<String> named) {
+    return FAMILIES.entrySet().stream()
+        .filter(family -> family.getValue().containsKey(id))
+        .filter(family -> Collections.disjoint(family.getValue().keySet(), named))
+        .map(Map.Entry::getKey)
         .findFirst()
         .orElse(id);
+  }
+
+  private static String lineWith(SwitchSettings settings, String sign, List<String> names) {
+    return KEY
+        + " = "
+        + Stream.concat(settings.replaces().stream(), names.stream().map(sign::concat)).toList();
   }
 
   private static TroupeConfigurationException wrong(String why) {

@@ -63,9 +63,10 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
     }
     Set<String> replaced = ReplacedPlugins.namedIn(config);
     String journal = config.getString(JOURNAL);
-    boolean isForTests =
-        journal.startsWith("pekko.persistence.testkit.") || journal.endsWith(".inmem");
-    return isForTests || replaced.contains(journal) || DerivedPlugins.isReplicated(config, journal)
+    ReplacedPlugins.requireNoneLeftBehind(config, Switch.class.getClassLoader());
+    return ReplacedPlugins.hasJournalForTests(config)
+            || replaced.contains(journal)
+            || DerivedPlugins.isReplicated(config, journal)
         ? List.of()
         : List.of(
             ("Troupe runs the entities, but does not store their events, as %s = \"%s\" (%s). To"
@@ -82,7 +83,7 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
   private static void replacePlugins(ExtendedActorSystem system, SwitchSettings settings) {
     Config config = system.settings().config();
     ClassLoader loader = system.dynamicAccess().classLoader();
-    ReplacedPlugins.leftBehind(config, loader).forEach(LoggerFactory.getLogger(Switch.class)::warn);
+    ReplacedPlugins.requireNoneLeftBehind(config, loader);
     if (settings.replacesPlugins()) {
       StoreContract.REPLACED_PLUGINS.require(system);
       if (!SystemConfig.replace(system, ReplacedPlugins.applyTo(config, loader))) {

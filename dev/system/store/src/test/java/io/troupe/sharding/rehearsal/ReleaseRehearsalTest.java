@@ -272,6 +272,8 @@ class ReleaseRehearsalTest {
           pekko { extensions = ["%3$s"], library-extensions = ["%3$s"] }
           pekko.persistence.journal { plugin = database, auto-start-journals = [database] }
           database.class = "%3$s"
+          pekko.persistence.snapshot-store.local.dir = "%2$s/snapshots"
+          troupe.sharding.switch.replaces = -pekko.persistence.snapshot-store.local
           troupe { node-id = node-1, data-dir = "%2$s/data", log.journal-plugin-id = database }
           troupe.gateway.contact-points = ["pekko://troupe-rehearsal@127.0.0.1:%1$s"]
           troupe.sharding { founding-nodes = [node-1, node-2, node-3], scratch-dir = "%2$s" }

@@ -21,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.jspecify.annotations.Nullable;
 
 /** The status and health of the store, and the changes that are decided at once. */
 public final class NodeRoutes {
@@ -29,7 +28,6 @@ public final class NodeRoutes {
   private final Store store;
   private final OldCopyDecisions withoutStore;
   private final Supplier<Problems> inFigures;
-  private @Nullable List<String> notices;
 
   record HealthView(
       String node, boolean healthy, List<String> problems, List<FindingView> findings) {}
@@ -123,16 +121,7 @@ public final class NodeRoutes {
     List<Finding> problems =
         found.with(status.health().findings(), ShardingAdmin.get(system).readiness());
     return Json.ok(
-        StatusView.of(
-            placement, status, problems, found.recent(), notices(), StorePresence.nodes(system)));
-  }
-
-  /** They follow from the configuration, which is searched once. */
-  private synchronized List<String> notices() {
-    if (notices == null) {
-      notices = StorePresence.notices(system);
-    }
-    return notices;
+        StatusView.of(placement, status, problems, found.recent(), StorePresence.nodes(system)));
   }
 
   private HttpResponse ofSelf(HealthAnswer answer) {

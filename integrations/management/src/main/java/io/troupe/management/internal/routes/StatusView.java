@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param current whether the ring group has answered this node since it started
  * @param problems the line of each finding; empty if all is well
  * @param recentProblems the asks that have failed lately, also if all is well again
- * @param notices what the operator should know, and is no problem
  * @param replicas those on this node
  */
 public record StatusView(
@@ -37,7 +36,6 @@ public record StatusView(
     List<String> problems,
     List<FindingView> findings,
     List<String> recentProblems,
-    List<String> notices,
     List<NodeView> nodes,
     List<ShardView> table,
     List<GroupView> replicas) {
@@ -84,7 +82,6 @@ public record StatusView(
       ShardingStatus status,
       List<Finding> findings,
       List<String> recentProblems,
-      List<String> notices,
       List<NodeHealth> reports) {
     int shards = placement.table().keys().shards();
     Map<NodeId, Integer> holds = new HashMap<>();
@@ -107,7 +104,6 @@ public record StatusView(
         Problems.lines(findings),
         FindingView.of(findings),
         recentProblems,
-        notices,
         Stream.concat(placement.nodes().stream(), placement.drained().stream())
             .distinct()
             .sorted()

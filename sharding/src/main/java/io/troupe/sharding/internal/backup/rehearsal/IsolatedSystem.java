@@ -58,7 +58,7 @@ final class IsolatedSystem implements AutoCloseable {
           }
           # Also against a reference.conf of the application.
           troupe { node-id = "", log.journal-plugin-id = "", gateway.contact-points = [] }
-          troupe.sharding { shards = 3, founding-nodes = [], backup.target = "" }
+          troupe.sharding { shards = 3, founding-nodes = [], backup.target = "", switch.replaces = nothing }
           """);
 
   /** Persistent children of a behavior must not reach a database. */

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.source;
 
+import static io.troupe.sharding.internal.base.ConfiguredPlugins.DATABASE_KEYS;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -33,16 +35,6 @@ public final class OtherPlugins {
   private static final String OWN_PLUGINS = "io.troupe.sharding.plugin.";
   private static final String PEKKOS_LEVELDB = "pekko.persistence.journal.leveldb";
   private static final String PEKKOS_LEVELDB_QUERY = "pekko.persistence.query.journal.leveldb";
-
-  /** The keys of which a plugin of JDBC has one if it is told its database. */
-  private static final List<String> DATABASE_KEYS =
-      List.of(
-          "use-shared-db",
-          "slick.db.url",
-          "slick.db.dataSourceClass",
-          "slick.db.dataSourceClassName",
-          "slick.jndiName",
-          "slick.jndiDbName");
 
   private OtherPlugins() {}
 

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.migration.tables;
 import com.typesafe.config.Config;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.internal.base.ConfiguredPlugins;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import org.apache.pekko.actor.ExtendedActorSystem;
  * nothing of {@code java.sql} for other plugins. Not thread-safe, unlike the tables.
  */
 public final class Tables implements AutoCloseable {
-  public static final String JDBC = "org.apache.pekko.persistence.jdbc.";
+  public static final String JDBC = ConfiguredPlugins.JDBC;
 
   private static final String R2DBC = "org.apache.pekko.persistence.r2dbc.";
   private static final Set<String> DEFAULT_DAOS =

@@ -8,6 +8,7 @@ import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.plugin.GuardedReplay;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Recovery;
+import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import java.time.Duration;
@@ -50,7 +51,7 @@ public final class EventStorage {
 
   /** Returns the storage of the journal with this section and id. */
   public static EventStorage ofJournal(ActorSystem system, Config config, String id) {
-    PluginIds.check(config, id, PluginIds.Kind.JOURNAL);
+    PluginIds.check(config, id, PluginKind.JOURNAL);
     return new EventStorage(system, Plugins.of(system, id));
   }
 

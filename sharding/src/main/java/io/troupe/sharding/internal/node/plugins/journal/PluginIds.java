@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.node.plugins.journal;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.sharding.internal.base.PluginKind;
 import java.util.List;
 import java.util.Map;
 
@@ -14,18 +15,6 @@ public final class PluginIds {
   private static final String SHARES_DATA = "shares-data";
   private static final String CLASS = ".class";
 
-  enum Kind {
-    JOURNAL("troupe.sharding.journal"),
-    SNAPSHOTS("troupe.sharding.snapshot-store"),
-    STATES("troupe.sharding.durable-state");
-
-    private final String ownId;
-
-    Kind(String ownId) {
-      this.ownId = ownId;
-    }
-  }
-
   private PluginIds() {}
 
   /** Refuses the second ids in a node's configuration, before any plugin starts. */
@@ -37,9 +26,9 @@ public final class PluginIds {
             .map(key -> key.substring(0, key.length() - CLASS.length()))
             .sorted()
             .toList();
-    for (Kind kind : Kind.values()) {
+    for (PluginKind kind : PluginKind.values()) {
       for (String id : ids) {
-        if (system.getAnyRef(id + CLASS).equals(system.getString(kind.ownId + CLASS))) {
+        if (system.getAnyRef(id + CLASS).equals(system.getString(kind.ownId() + CLASS))) {
           check(system.getConfig(id), id, kind);
         }
       }
@@ -51,13 +40,13 @@ public final class PluginIds {
    *
    * @throws TroupeConfigurationException for a second id that does not say {@code shares-data = on}
    */
-  static void check(Config section, String id, Kind kind) {
-    if (!id.equals(kind.ownId)
+  static void check(Config section, String id, PluginKind kind) {
+    if (!id.equals(kind.ownId())
         && !(section.hasPath(SHARES_DATA) && section.getBoolean(SHARES_DATA))) {
       throw new TroupeConfigurationException(
           ("the plugin ids %1$s and %2$s reach the same data, as a cluster has one store: use"
                   + " persistence ids that differ between them, and then set %2$s.%3$s = on")
-              .formatted(kind.ownId, id, SHARES_DATA));
+              .formatted(kind.ownId(), id, SHARES_DATA));
     }
   }
 }

@@ -6,6 +6,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Recovery;
+import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.base.pekko.FailedRecovery;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
@@ -36,7 +37,7 @@ public final class SnapshotStorage {
 
   /** Makes the storage of the snapshot store with this section and id. */
   public SnapshotStorage(ActorSystem system, Config config, String id) {
-    PluginIds.check(config, id, PluginIds.Kind.SNAPSHOTS);
+    PluginIds.check(config, id, PluginKind.SNAPSHOTS);
     this.plugins = Plugins.of(system, id);
     this.payloads = new PayloadCodec(system);
     this.pending = new Pending(plugins.executor());

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Pending;
+import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.base.pekko.FailedRecovery;
 import io.troupe.sharding.internal.base.pekko.RecoveringActor;
 import io.troupe.sharding.internal.proto.store.ChangeState;
@@ -39,7 +40,7 @@ public final class StateStorage {
 
   /** Makes the storage of the state store with this section and id. */
   public StateStorage(ActorSystem system, Config config, String id) {
-    PluginIds.check(config, id, PluginIds.Kind.STATES);
+    PluginIds.check(config, id, PluginKind.STATES);
     this.plugins = Plugins.of(system, id);
     this.payloads = new PayloadCodec(system);
     this.owners = new StateOwners(plugins.shards().hosted());
