@@ -35,13 +35,15 @@ public final class EventStorage {
       CompletableFuture.completedStage(Done.getInstance());
 
   private final Plugins plugins;
+  private final TypesOnPekko onPekko;
   private final EventCodec codec;
   private final Appends appends;
   private final Pending pending;
   private final EventWrite.Setup writing;
 
-  private EventStorage(ActorSystem system, Plugins plugins) {
-    this.plugins = plugins;
+  private EventStorage(ActorSystem system, String id) {
+    this.plugins = Plugins.of(system, id);
+    this.onPekko = new TypesOnPekko(system, id, PluginKind.JOURNAL);
     this.codec = new EventCodec(system);
     this.appends = new Appends(plugins.run(), plugins.shards().maxWriteBytes(), codec);
     this.pending = new Pending(plugins.executor());
@@ -52,7 +54,7 @@ public final class EventStorage {
   /** Returns the storage of the journal with this section and id. */
   public static EventStorage ofJournal(ActorSystem system, Config config, String id) {
     PluginIds.check(config, id, PluginKind.JOURNAL);
-    return new EventStorage(system, Plugins.of(system, id));
+    return new EventStorage(system, id);
   }
 
   /**
@@ -217,7 +219,8 @@ public final class EventStorage {
     ActorPath actor = request.actor().path();
     Optional<Recovery.Takeover> takeover = replay.takeover();
     Claimant claimant = Claimant.of(request.actor());
-    DONE.thenRun(() -> plugins.idsFromPaths().check(id, actor))
+    DONE.thenRun(() -> onPekko.check(actor))
+        .thenRun(() -> plugins.idsFromPaths().check(id, actor))
         .thenCompose(
             done -> highest(id, takeover, request.from() - 1, claimant, replay::isAbandoned))
         .thenCompose(highest ->

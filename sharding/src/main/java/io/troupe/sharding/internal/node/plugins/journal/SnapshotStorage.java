@@ -32,6 +32,7 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
 /** Saves, deletes and loads the snapshots of persistent actors. Thread-safe. */
 public final class SnapshotStorage {
   private final Plugins plugins;
+  private final TypesOnPekko onPekko;
   private final PayloadCodec payloads;
   private final Pending pending;
 
@@ -39,6 +40,7 @@ public final class SnapshotStorage {
   public SnapshotStorage(ActorSystem system, Config config, String id) {
     PluginIds.check(config, id, PluginKind.SNAPSHOTS);
     this.plugins = Plugins.of(system, id);
+    this.onPekko = new TypesOnPekko(system, id, PluginKind.SNAPSHOTS);
     this.payloads = new PayloadCodec(system);
     this.pending = new Pending(plugins.executor());
   }
@@ -57,6 +59,7 @@ public final class SnapshotStorage {
     Claims claims = plugins.claims();
     claims
         .afterDeletions(id)
+        .thenRun(() -> onPekko.check(actor.path()))
         .thenCompose(done -> claims.take(id, Claimant.of(actor), recovery::isAbandoned))
         // The fence must stand until it has refused the snapshots of this node's earlier actors.
         .thenCompose(taken ->

@@ -31,6 +31,7 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
  */
 public final class StateStorage {
   private final Plugins plugins;
+  private final TypesOnPekko onPekko;
   private final PayloadCodec payloads;
   private final StateOwners owners;
   private final Pending pending;
@@ -42,6 +43,7 @@ public final class StateStorage {
   public StateStorage(ActorSystem system, Config config, String id) {
     PluginIds.check(config, id, PluginKind.STATES);
     this.plugins = Plugins.of(system, id);
+    this.onPekko = new TypesOnPekko(system, id, PluginKind.STATES);
     this.payloads = new PayloadCodec(system);
     this.owners = new StateOwners(plugins.shards().hosted());
     this.pending = new Pending(plugins.executor());
@@ -60,6 +62,7 @@ public final class StateStorage {
     CompletionStage<?> changed =
         changes
             .nowOrAfter(id, () -> CompletableFuture.completedStage(Done.getInstance()))
+            .thenRun(() -> actor.ifPresent(it -> onPekko.check(it.ref().path())))
             .thenRun(
                 () -> actor.ifPresent(it -> plugins.idsFromPaths().check(id, it.ref().path())));
     Claimant claimant =
