@@ -16,7 +16,6 @@ import io.troupe.rig.NodeSettings;
 import io.troupe.rig.samples.Notebook;
 import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.rig.samples.Sheet;
-import io.troupe.sharding.LoggedWarnings;
 import io.troupe.sharding.ReplicatedSharding;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -57,12 +57,15 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 
 /** The plugins refuse at once what they cannot keep, and the reason reaches the caller as it is. */
 class RefusalsTest extends OnJournal {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Function<ActorPath, String> OF_REGION =
+      self -> self.parent().parent().name() + "-" + self.name();
   private static final String LONGEST = "x".repeat(120 << 10);
   private static final String LONE_SURROGATE = "eve\ud83d";
 
@@ -289,34 +292,63 @@ class RefusalsTest extends OnJournal {
   }
 
   @Test
-  void an_id_with_the_name_of_the_region_works_and_is_warned_of_once() {
-    Function<ActorPath, String> idOf = self -> self.parent().parent().name() + "-" + self.name();
+  void a_new_id_with_the_name_of_the_region_is_refused_as_cluster_sharding_has_made_another() {
+    assertThat(recovery("first", OF_REGION, RefusalsTest::withEvents))
+        .contains("name of the entity's region", "troupe.sharding.switch.replaces = nothing");
+    assertThat(recovery("second", OF_REGION, RefusalsTest::withState))
+        .contains("name of the entity's region");
+    assertThat(recovery("third", self -> "troupe-region-eu", RefusalsTest::withEvents))
+        .isEqualTo("recovered");
+  }
 
-    try (LoggedWarnings warnings = new LoggedWarnings(journal.system().name())) {
-      assertThat(recovery("first", idOf, RefusalsTest::withEvents)).isEqualTo("recovered");
-      assertThat(recovery("second", idOf, RefusalsTest::withState)).isEqualTo("recovered");
+  @Test
+  void an_id_with_the_name_of_the_region_keeps_the_data_that_it_has() {
+    get(states("").upsertObject("troupe-region-kept-a+b", 1, "a", ""));
+    journal.write("troupe-region-stored-a+b", WRITER, 1, 1);
 
-      assertThat(warnings.lines())
-          .filteredOn(line -> line.contains("name of the entity's region"))
-          .singleElement()
-          .asString()
-          .contains("troupe-region-first-a+b");
+    assertThat(recovery("kept", OF_REGION, RefusalsTest::withState)).isEqualTo("recovered");
+    assertThat(recovery("stored", OF_REGION, RefusalsTest::withEvents)).isEqualTo("recovered");
+  }
+
+  @Test
+  void an_id_with_the_name_of_the_region_is_accepted_if_no_data_can_come_from_elsewhere(
+      @TempDir Path directory) {
+    String nothing = "troupe.sharding.switch.replaces = nothing\n";
+
+    assertThat(recoveryWith(nothing, directory.resolve("a"))).isEqualTo("recovered");
+    assertThat(
+            recoveryWith(
+                nothing + "pekko.persistence.journal.leveldb.dir = old", directory.resolve("b")))
+        .contains("name of the entity's region")
+        .doesNotContain("nothing");
+  }
+
+  private String recoveryWith(String settings, Path directory) {
+    try (JournalDriver other =
+        new JournalDriver(ConfigFactory.parseString(settings).withFallback(config(directory)))) {
+      return recovery(other.system(), "first", OF_REGION, RefusalsTest::withEvents);
     }
   }
 
-  /** Starts an entity, and returns "recovered" or why it has not. */
   private String recovery(
+      String type,
+      Function<ActorPath, String> idOf,
+      BiFunction<String, CompletableFuture<String>, Behavior<Write>> behavior) {
+    return recovery(journal.system(), type, idOf, behavior);
+  }
+
+  /** Starts an entity, and returns "recovered" or why it has not. */
+  private static String recovery(
+      ActorSystem system,
       String type,
       Function<ActorPath, String> idOf,
       BiFunction<String, CompletableFuture<String>, Behavior<Write>> behavior) {
     CompletableFuture<String> outcome = new CompletableFuture<>();
     Behavior<Write> entity =
         Behaviors.setup(actor -> behavior.apply(idOf.apply(actor.getSelf().path()), outcome));
-    ReplicatedSharding.get(Adapter.toTyped(journal.system()))
+    ReplicatedSharding.get(Adapter.toTyped(system))
         .init(Entity.of(EntityTypeKey.create(Write.class, type), context -> entity))
-        .tell(
-            new ShardingEnvelope<>(
-                "a b", new Write("", Adapter.toTyped(journal.system()).ignoreRef())));
+        .tell(new ShardingEnvelope<>("a b", new Write("", Adapter.toTyped(system).ignoreRef())));
     return get(outcome);
   }
 

@@ -63,6 +63,20 @@ public record HostTerm(int shard, long term) {
     return name.indexOf('%') < 0 ? name.replace('+', ' ') : URLDecoder.decode(name, UTF_8);
   }
 
+  /** Returns whether a text has the name of an actor's region, and not only as its entity's id. */
+  public static boolean hasRegionOf(String text, ActorPath actor) {
+    if (!text.contains(REGION_PREFIX)) {
+      return false;
+    }
+    return entityOf(actor)
+        .filter(entity -> {
+          String region = entity.parent().parent().name();
+          return (text.contains(region) || text.contains(decoded(region)))
+              && !decoded(entity.name()).contains(decoded(region));
+        })
+        .isPresent();
+  }
+
   /**
    * Returns whether a text has the name of an actor's host, and besides that the name or id of its
    * entity. An entity's id alone may look like the name of a host.

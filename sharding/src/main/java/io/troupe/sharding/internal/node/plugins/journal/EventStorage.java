@@ -223,9 +223,13 @@ public final class EventStorage {
         .thenRun(() -> plugins.idsFromPaths().check(id, actor))
         .thenCompose(
             done -> highest(id, takeover, request.from() - 1, claimant, replay::isAbandoned))
-        .thenCompose(highest ->
-            read(request, highest, send, replay)
-                .thenApply(done -> RecoveryMessages.replayEnded(highest.number())))
+        .thenCompose(highest -> {
+          if (highest.number() == 0) {
+            plugins.idsFromPaths().checkUnused(id, actor);
+          }
+          return read(request, highest, send, replay)
+              .thenApply(done -> RecoveryMessages.replayEnded(highest.number()));
+        })
         .exceptionally(failure -> RecoveryMessages.replayFailed(Stages.causeOf(failure)))
         .thenAccept(replay::send);
   }

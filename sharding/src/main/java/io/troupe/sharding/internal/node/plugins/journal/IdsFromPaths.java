@@ -1,23 +1,32 @@
 package io.troupe.sharding.internal.node.plugins.journal;
 
-import io.troupe.persistence.Printable;
+import com.typesafe.config.Config;
+import io.troupe.sharding.internal.base.ConfiguredPlugins;
+import io.troupe.sharding.internal.base.PluginKind;
+import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.shard.client.HostTerm;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorPath;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds persistence ids that are made of the names of an entity's ancestors. In Cluster Sharding
  * those are the shard id and the type name, and here they are not. Thread-safe.
  */
 final class IdsFromPaths {
-  private static final Logger LOG = LoggerFactory.getLogger(IdsFromPaths.class);
+  private final Config config;
+  private final ClassLoader loader;
 
-  private final AtomicBoolean hasWarned = new AtomicBoolean();
+  /** Searches the configuration, so it is found out only when it is needed. */
+  private volatile @Nullable Boolean hasOtherPlugins;
+
+  IdsFromPaths(Config config, ClassLoader loader) {
+    this.config = config;
+    this.loader = loader;
+  }
 
   /**
-   * Checks the id of an actor that recovers. Warns of the first that has the name of the region.
+   * Checks the id of an actor that recovers.
    *
    * @throws IllegalArgumentException if the id would be another one after a failover
    */
@@ -30,14 +39,42 @@ final class IdsFromPaths {
               + " so the entity would not find its data again: make the id of the type and the"
               + " entity's id");
     }
-    if (persistenceId.contains("troupe-region-")
-        && HostTerm.of(actor).isPresent()
-        && !hasWarned.getAndSet(true)) {
-      LOG.warn(
-          "The persistence id {} contains the name of the entity's region, which in Cluster"
-              + " Sharding is that of the type alone. Such an entity does not find events that were"
-              + " copied from there: if it has any, make the id of the type's name",
-          Printable.of(persistenceId));
+  }
+
+  /**
+   * Checks an id under which an actor has found no data. An id that has data stays usable.
+   *
+   * @throws IllegalArgumentException if Cluster Sharding would have made another id, unless the
+   *     configuration says that no data comes from there
+   */
+  void checkUnused(String persistenceId, ActorPath actor) {
+    if (!HostTerm.hasRegionOf(persistenceId, actor)) {
+      return;
     }
+    String why =
+        "contains the name of the entity's region, which in Cluster Sharding is that of the type"
+            + " alone, so the entity would not find its data from there: make the id of the type's"
+            + " name and the entity's id";
+    if (hasOtherPlugins()) {
+      throw Names.refused("persistence id", persistenceId, why);
+    } else if (!SwitchSettings.read(config).replaces().contains(SwitchSettings.NOTHING)) {
+      throw Names.refused(
+          "persistence id",
+          persistenceId,
+          "%s. If no entity has data from Cluster Sharding, set %s.replaces = nothing"
+              .formatted(why, SwitchSettings.KEY));
+    }
+  }
+
+  private boolean hasOtherPlugins() {
+    Boolean found = hasOtherPlugins;
+    if (found == null) {
+      found =
+          SwitchSettings.read(config).replacesPlugins()
+              || Stream.of(PluginKind.values())
+                  .anyMatch(kind -> !ConfiguredPlugins.withData(config, loader, kind).isEmpty());
+      hasOtherPlugins = found;
+    }
+    return found;
   }
 }

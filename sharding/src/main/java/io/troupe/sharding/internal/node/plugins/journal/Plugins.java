@@ -57,7 +57,7 @@ public final class Plugins implements Extension {
   private final ShardAccess access;
   private final Executor executor;
   private final Recoveries recoveries = new Recoveries();
-  private final IdsFromPaths idsFromPaths = new IdsFromPaths();
+  private final IdsFromPaths idsFromPaths;
   private final BlockedCallers callers;
   private final Claims claims;
   private final RepeatedFailures readersBehind;
@@ -68,6 +68,8 @@ public final class Plugins implements Extension {
   private Plugins(ActorSystem<?> system, NodeRun run, ShardAccess access) {
     this.run = run;
     this.access = access;
+    this.idsFromPaths =
+        new IdsFromPaths(system.settings().config(), system.dynamicAccess().classLoader());
     this.callers = new BlockedCallers(system.scheduler());
     this.executor = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
     this.claims = new Claims(this);

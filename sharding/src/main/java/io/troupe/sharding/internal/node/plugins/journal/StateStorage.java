@@ -73,7 +73,16 @@ public final class StateStorage {
             : changed.thenCompose(done -> plugins.claims().take(id, claimant, () -> false));
     // Changes wait for this read. Else its result could reach a later incarnation of the actor,
     // after that one has changed the state.
-    return pending.beside(id, claimed.thenCompose(done -> read(id)));
+    return pending.beside(
+        id, claimed.thenCompose(done -> read(id)).thenApply(state -> checked(id, actor, state)));
+  }
+
+  private GetObjectResult<Object> checked(
+      String id, Optional<RecoveringActor> actor, GetObjectResult<Object> state) {
+    if (state.revision() == 0) {
+      actor.ifPresent(it -> plugins.idsFromPaths().checkUnused(id, it.ref().path()));
+    }
+    return state;
   }
 
   /** Returns the stored state. Takes nothing over, and waits for no change that is under way. */
