@@ -15,7 +15,7 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
  * Copies the events of an application from its present journal to the replicated one, with their
  * sequence numbers, timestamps and metadata. A repeated copy takes only the events that are new. So
  * the application can run during the first copy, and must stop only for the last. Its entities must
- * not run on Troupe before the last copy has ended.
+ * not write on Troupe before the last copy has ended.
  *
  * <p>{@link ShardingAdmin#copyFrom} does the same work, and also copies snapshots, durable states
  * and the places of projections. This class reads the journal behind the read journal.

@@ -245,7 +245,7 @@ final class ReleaseMain {
         .forEach(shard ->
             shard
                 .link()
-                .watchEntities(id -> {
+                .watchEntities((id, _) -> {
                   if (left.decrementAndGet() == 0) {
                     Runtime.getRuntime().halt(137);
                   }

@@ -173,8 +173,10 @@ final class HostActor implements ConfirmationRounds.Host {
           }
 
           @Override
-          public void onMended(String persistenceId) {
-            watcherOfIds(self, HostActor.this::onMended).accept(persistenceId);
+          public void onMended(String persistenceId, long latestTerm) {
+            if (latestTerm >= setup.term()) {
+              watcherOfIds(self, HostActor.this::onMended).accept(persistenceId);
+            }
           }
 
           @Override

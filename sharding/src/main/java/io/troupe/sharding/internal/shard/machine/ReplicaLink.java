@@ -46,8 +46,13 @@ public final class ReplicaLink {
   public interface EntityWatcher {
     default void onErased(String type, String entityId) {}
 
-    /** The entity is mended, or another actor has cut its history. */
-    void onMended(String persistenceId);
+    /**
+     * The entity is mended, imported or copied, or another actor has cut its history.
+     *
+     * @param term an entity of a later term has read nothing yet, and need not stop. So the changes
+     *     that a new leader applies from its log cost no message
+     */
+    void onMended(String persistenceId, long term);
 
     /** An entity with views has got a snapshot from another actor. */
     default void onSnapshot(String persistenceId) {}

@@ -1,6 +1,9 @@
 package io.troupe.sharding.internal.shard.machine;
 
+import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.CopiedEvents;
+import io.troupe.sharding.internal.proto.store.CopyEvents;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
@@ -22,6 +25,9 @@ import java.util.Optional;
 record ShardCommands(ShardParts parts, ReplicaLink link) {
   private static final Reply UPLOAD_LOST =
       Replies.refused(Refused.Reason.UPLOAD_LOST, "pieces of the command are missing");
+
+  /** An import or a copy is no persistent actor, so its snapshots and deletions name no run. */
+  private static final long RUN_OF_COPY = 0;
 
   private static final Reply DROPPED = Replies.done(1);
 
@@ -75,14 +81,7 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
       }
       case COPY_EVENTS -> {
         parts.purge.wake();
-        Reply reply = CopiedStreams.store(command.getCopyEvents(), parts.events);
-        command
-            .getCopyEvents()
-            .getPartsList()
-            .forEach(part ->
-                changingHistory(
-                    part.getAppend().getPersistenceId(), /* keepsState= */ false, reply));
-        yield reply;
+        yield apply(command.getCopyEvents());
       }
       case SAVE_SNAPSHOT -> apply(command.getSaveSnapshot());
       case DELETE_SNAPSHOTS -> {
@@ -93,7 +92,7 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
             delete.getActor(),
             parts.snapshots.delete(delete));
       }
-      case CHANGE_STATE -> parts.states.change(command.getChangeState(), parts.rows);
+      case CHANGE_STATE -> apply(command.getChangeState());
       case WRITE_ROWS -> parts.events.write(command.getWriteRows(), parts.rows);
       case END_ATTEMPTS -> parts.rows.endAttempts(command.getEndAttempts());
       case DROP_DELIVERY -> parts.rows.drop(command.getDropDelivery()) ? DROPPED : NOT_WAITING;
@@ -142,12 +141,41 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
     };
   }
 
+  private Reply apply(CopyEvents copy) {
+    Reply reply = CopiedStreams.store(copy, parts.events);
+    for (CopiedEvents part : copy.getPartsList()) {
+      String id = part.getAppend().getPersistenceId();
+      stopIfDone(id, changingHistory(id, /* keepsState= */ false, reply));
+    }
+    return reply;
+  }
+
+  private Reply apply(ChangeState change) {
+    Reply reply = parts.states.change(change, parts.rows);
+    if (change.getIsStart()) { // an import or a copy
+      stopIfDone(change.getPersistenceId(), reply);
+    }
+    return reply;
+  }
+
+  /**
+   * Stops the entity of an id, so that it recovers what a command has stored. It gets no stop
+   * message, on which it might save its old state. Its host hears of this before the command is
+   * answered, so no later message reaches the old state.
+   */
+  private void stopIfDone(String id, Reply reply) {
+    if (reply.hasDone()) {
+      long term = parts.events.latestTermOf(id);
+      link.announce(it -> it.onMended(id, term));
+    }
+  }
+
   /**
    * Only an entity's own snapshots and deletions are known to leave its state as it is, and only if
    * it has the stored state.
    */
   private boolean keepsState(String id, long run, long actor) {
-    return run != 0 && actor == 0 && !parts.events.stream(id).getIsCutUnseen();
+    return run != RUN_OF_COPY && actor == 0 && !parts.events.stream(id).getIsCutUnseen();
   }
 
   /**
@@ -157,8 +185,8 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
   private Reply deleting(String id, long run, long actor, Reply reply) {
     boolean hasViews = parts.views.includesTypeOf(id);
     boolean isCut = reply.hasDone() && actor != 0 && parts.snapshots.noteIfCut(id, hasViews);
-    if (isCut && hasViews && actor != Guests.OWN_ENTITY) {
-      link.announce(it -> it.onMended(id));
+    if (run == RUN_OF_COPY || (isCut && hasViews && actor != Guests.OWN_ENTITY)) {
+      stopIfDone(id, reply);
     }
     return changingHistory(id, keepsState(id, run, actor), reply);
   }
@@ -171,7 +199,9 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
     String id = save.getPersistenceId();
     long actor = save.getActor();
     Reply reply = parts.snapshots.save(save);
-    if (reply.hasDone()
+    if (save.getRun() == RUN_OF_COPY) {
+      stopIfDone(id, reply);
+    } else if (reply.hasDone()
         && actor != 0
         && actor != Guests.OWN_ENTITY
         && parts.views.includesTypeOf(id)) {
@@ -192,8 +222,8 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
     Reply reply =
         changingHistory(
             mend.getPersistenceId(), /* keepsState= */ false, parts.mends.apply(mend, parts.rows));
+    stopIfDone(mend.getPersistenceId(), reply);
     if (reply.hasDone()) {
-      link.announce(it -> it.onMended(mend.getPersistenceId()));
       link.entityHolds().end(mend.getPersistenceId()); // last, or the mend could stop a new actor
     }
     return reply;

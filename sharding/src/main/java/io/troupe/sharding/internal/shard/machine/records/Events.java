@@ -259,6 +259,17 @@ public final class Events {
         && (isBeforeClaim || isBeforeClaimOfType || Guests.hasLaterTerm(stream, term, termShard));
   }
 
+  /**
+   * Returns a term of this shard after which the entity whose key is an id has not begun to
+   * recover. A claim by an entity of another shard hides that term.
+   */
+  public long latestTermOf(String id) {
+    StreamRecord stream = stream(id);
+    return stream.getTermShard() == 0
+        ? Math.max(stream.getTerm(), owners.of(id).term())
+        : Long.MAX_VALUE;
+  }
+
   static String outdated(String persistenceId) {
     return "entity "
         + persistenceId
