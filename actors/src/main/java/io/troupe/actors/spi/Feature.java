@@ -6,7 +6,8 @@ package io.troupe.actors.spi;
  * Compatibility#OLDEST}. Only levels are stored and sent, so the names of features are free.
  */
 public enum Feature {
-  ;
+  /** A node looks for the marker of a scheduled backup in its own directory. */
+  BACKUP_MARKERS;
 
   /** Returns whether a level, such as that of a peer or a message, has this feature. */
   public boolean isIn(int level) {

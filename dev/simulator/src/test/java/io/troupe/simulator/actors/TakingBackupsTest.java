@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
@@ -119,6 +120,59 @@ class TakingBackupsTest extends StoreSteps {
           assertThat(listed()).doesNotContain(first).anyMatch(Backup::isFull).hasSizeBetween(1, 12);
           assertThat(problems(other)).isEmpty();
         });
+  }
+
+  @Test
+  @OwnWorld
+  void the_schedule_fails_and_names_the_node_until_all_nodes_share_its_directory() {
+    run(
+        3,
+        schedule("interval = 2s"),
+        () -> {
+          int apart = (world.leader().orElseThrow() + 1) % 3;
+          URI own = directory.resolve("own").toUri();
+          restart(apart, "troupe.sharding.backup.target = \"%s\"".formatted(own));
+          put(0, "id", 1);
+          world.pass(Duration.ofSeconds(10));
+
+          assertThat(listed()).isEmpty();
+          assertThat(problems(0))
+              .singleElement()
+              .asString()
+              .contains(
+                  "has failed",
+                  "node " + world.all().get(apart).id().value() + " does not see",
+                  "troupe.sharding.backup.target");
+
+          restart(apart, "troupe.sharding.backup.target = \"\"");
+          assertThat(listed()).isEmpty();
+          assertThat(problems(0)).singleElement().asString().contains("has no directory");
+
+          restart(apart, "");
+          world.await("the problem stays", () -> problems(0).isEmpty() && !listed().isEmpty());
+          assertThat(Path.of(target()).toFile().list()).as("no marker is left").hasSize(1);
+        });
+  }
+
+  @Test
+  @OwnWorld
+  void the_schedule_goes_on_beside_a_release_that_cannot_look_for_a_marker() {
+    run(
+        3,
+        schedule("interval = 2s") + "\ntroupe.compatibility.max-level = 7",
+        () -> {
+          restart((world.leader().orElseThrow() + 1) % 3, "troupe.sharding.backup.target = \"\"");
+          put(0, "id", 1);
+
+          world.await("no backup is taken", () -> !listed().isEmpty());
+        });
+  }
+
+  private void restart(int node, String settings) {
+    world.kill(node);
+    world.all().get(node).configure(ConfigFactory.parseString(settings));
+    world.node(node).restart();
+    world.pass(Duration.ofSeconds(15));
   }
 
   @ParameterizedTest

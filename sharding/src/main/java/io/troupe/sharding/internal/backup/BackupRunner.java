@@ -58,6 +58,7 @@ final class BackupRunner {
       Cuts cuts,
       BackupLock lock,
       BackupAge age,
+      SharedDirectory directory,
       Surroundings surroundings,
       LongSupplier ids,
       Steps steps) {}
@@ -180,8 +181,12 @@ final class BackupRunner {
   }
 
   private CompletionStage<Taken> take(BackupRun run, Request request, BackupTarget target) {
-    return steps
-        .blocking(() -> chainIn(request.target(), target))
+    CompletionStage<?> checked =
+        request.isScheduled()
+            ? setup.directory().require(target, run.getId())
+            : CompletableFuture.completedStage(true);
+    return checked
+        .thenCompose(_ -> steps.blocking(() -> chainIn(request.target(), target)))
         .thenCompose(chain -> take(run, request, target, chain));
   }
 

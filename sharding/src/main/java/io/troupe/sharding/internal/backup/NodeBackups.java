@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.backup.cut.NodeRequests;
 import io.troupe.sharding.internal.backup.restore.LoadTransport;
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.cluster.ring.RingRecords;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
@@ -78,10 +79,18 @@ public final class NodeBackups {
     Cuts cuts = cutsOf(shards);
     BackupLock lock = new BackupLock(ring, host, steps);
     long store = ring.newestState().getFoundedMillis();
+    SharedDirectory directory =
+        new SharedDirectory(
+            settings,
+            store,
+            host,
+            requests(),
+            () -> RingRecords.placement(ring.newestState(), /* isCurrent= */ true).nodes(),
+            steps);
     BackupRunner runner =
         new BackupRunner(
             new BackupRunner.Setup(
-                settings, store, cuts, lock, age, host.surroundings(), ids, steps));
+                settings, store, cuts, lock, age, directory, host.surroundings(), ids, steps));
     if (isScheduled()) {
       Schedule regular = new Schedule(settings, ring, lock, age, runner, steps);
       regular.start();

@@ -66,6 +66,16 @@ class BackupMessagesTest {
     assertThat(new ShardKeys(1).replicaStatus()).asHexString().isEqualTo("000000016C72");
   }
 
+  @Test
+  void what_they_send_to_look_for_a_marker_has_the_bytes_of_level_8() throws IOException {
+    assertGolden(
+        "backup-marker-level-8.txt",
+        Stream.of(
+            CutMessage.newBuilder().setMarker(1),
+            CutMessage.newBuilder().setMarkerFault(""),
+            CutMessage.newBuilder().setMarkerFault("why")));
+  }
+
   private static void assertGolden(String name, Stream<MessageLite.Builder> messages)
       throws IOException {
     List<String> lines =

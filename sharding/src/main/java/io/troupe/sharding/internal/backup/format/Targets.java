@@ -107,6 +107,15 @@ public final class Targets {
     }
   }
 
+  /** Returns the directory that a target names; empty if it names none. */
+  public static Optional<Path> directoryIn(URI target) {
+    try {
+      return schemeOf(target).equals(FILE) ? Optional.of(directoryOf(target)) : Optional.empty();
+    } catch (IOException malformed) {
+      return Optional.empty();
+    }
+  }
+
   private static String withSingleSlashes(URI target) {
     return (target.getSchemeSpecificPart() + "/").replaceAll("/+", "/");
   }
