@@ -49,6 +49,7 @@ final class Diaries {
 
   private final StoreWorld world;
   private final List<String> stored = new ArrayList<>();
+  private String shown = "";
   private int lastNumber;
 
   Diaries(StoreWorld world) {
@@ -92,8 +93,8 @@ final class Diaries {
   }
 
   /**
-   * Returns whether an entity has stored a text. "stop", "child reads" and "child deletes" are
-   * orders.
+   * Returns whether an entity has stored a text. "stop", "show", "child reads", "child deletes" and
+   * "child saves" are orders.
    */
   boolean write(String id, String text) {
     stored.clear();
@@ -115,6 +116,13 @@ final class Diaries {
         .rows()
         .forEach(row -> rows.put(row.entityId(), row.value()));
     return rows;
+  }
+
+  /** Returns the state that an entity has in memory. */
+  String stateOf(String id) {
+    shown = "no answer";
+    write(id, "show");
+    return shown;
   }
 
   /** Returns the state that a plain actor on a node recovers. */
@@ -229,8 +237,11 @@ final class Diaries {
       return (state, text) ->
           switch (text) {
             case "stop" -> Effect().stop();
+            case "show" -> Effect().none().thenRun(() -> shown = state);
             case "child reads" -> Effect().none().thenRun(() -> startChild(child -> {}));
             case "child deletes" -> Effect().none().thenRun(() -> startChild(Outsider::deleteAll));
+            case "child saves" ->
+                Effect().none().thenRun(() -> startChild(child -> child.saveSnapshot("child")));
             default -> Effect().persist(text).thenRun(() -> stored.add(id));
           };
     }

@@ -70,10 +70,23 @@ class OutsidersTest extends StoreSteps {
 
     assertThat(diaries.write("anna", "x")).isTrue();
     assertThat(diaries.rows()).isEqualTo(Map.of("anna", "x"));
+    assertThat(diaries.stateOf("anna")).isEqualTo("x");
 
-    // Its next snapshot stores the state that it has in memory.
     assertThat(diaries.write("anna", "y")).isTrue();
-    assertThat(diaries.rows()).isEqualTo(Map.of("anna", diaries.read(1, "anna")));
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", "xy"));
+    assertThat(diaries.read(1, "anna")).isEqualTo("xy");
+  }
+
+  @Test
+  void a_running_entity_and_its_row_follow_the_snapshot_of_its_child() {
+    diaries.start(true);
+    Stream.of("a", "n", "child saves").forEach(text -> diaries.write("anna", text));
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", "child"));
+    assertThat(diaries.stateOf("anna")).isEqualTo("child");
+
+    assertThat(diaries.write("anna", "x")).isTrue();
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", "childx"));
+    assertThat(diaries.read(1, "anna")).isEqualTo("childx");
   }
 
   @Test
@@ -368,6 +381,7 @@ class OutsidersTest extends StoreSteps {
       case 4 -> diaries.fromOutside(node, id, it -> it.persist(text, stored -> {}));
       case 5 -> diaries.write(id, "child deletes");
       case 6 -> diaries.fromOutside(node, id, it -> it.saveSnapshot(text));
+      case 7 -> diaries.write(id, "child saves");
       default -> diaries.write(id, text);
     }
   }

@@ -180,12 +180,12 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
 
   /**
    * An entity that runs while others cut its history is stopped, so that it recovers what is left.
-   * An entity is not stopped for its own child, which would end with it.
+   * Its own child counts among the others, and ends with it.
    */
   private Reply deleting(String id, long run, long actor, Reply reply) {
     boolean hasViews = parts.views.includesTypeOf(id);
     boolean isCut = reply.hasDone() && actor != 0 && parts.snapshots.noteIfCut(id, hasViews);
-    if (run == RUN_OF_COPY || (isCut && hasViews && actor != Guests.OWN_ENTITY)) {
+    if (run == RUN_OF_COPY || (isCut && hasViews)) {
       stopIfDone(id, reply);
     }
     return changingHistory(id, keepsState(id, run, actor), reply);

@@ -40,13 +40,24 @@ public record Claimant(Optional<HostTerm> host, String entity, boolean isDescend
     if (entity.isEmpty()) {
       return Guests.NO_ENTITY;
     }
-    return entity.equals(persistenceId)
-        ? Guests.OWN_ENTITY
-        : IdHashes.of(entity).asReadOnlyByteBuffer().getLong() | Long.MIN_VALUE;
+    return entity.equals(persistenceId) ? Guests.OWN_ENTITY : hashOfEntity();
   }
 
   /** Returns {@code Append.actor}. */
   long inChange(String persistenceId) {
     return !isDescendant && entity.equals(persistenceId) ? 0 : inClaim(persistenceId);
+  }
+
+  /**
+   * Returns {@code SaveSnapshot.actor}. An entity does not have the state that its child saves, so
+   * the child is named as another entity is. The shards of all releases then have the entity
+   * recover again, and take no rows from it until it has.
+   */
+  long inSnapshot(String persistenceId) {
+    return isDescendant ? hashOfEntity() : inChange(persistenceId);
+  }
+
+  private long hashOfEntity() {
+    return IdHashes.of(entity).asReadOnlyByteBuffer().getLong() | Long.MIN_VALUE;
   }
 }

@@ -131,7 +131,7 @@ public final class SnapshotStorage {
         () -> {
           SaveSnapshot.Builder save = saving(metadata, state);
           return plugins.write(
-              id, Command.newBuilder().setSaveSnapshot(save.setActor(actor.inChange(id))));
+              id, Command.newBuilder().setSaveSnapshot(save.setActor(actor.inSnapshot(id))));
         });
   }
 
