@@ -107,7 +107,7 @@ start 3
 await grep -q 'balance of ben' node-1.log
 await status_shows 'no problems'
 troupe status
-TROUPE_TOKEN_FILE='' exits 1 drain node-3
+TROUPE_TOKEN_FILE='' exits 1 nodes drain node-3
 
 step "Find an account's events"
 anna_is_whole
@@ -119,7 +119,7 @@ rm -r node-3
 start 3 -Dtroupe.raft.begin-groups=off
 await status_shows 'troupe nodes replace node-3'
 troupe status
-exits 1 can-stop node-2
+exits 1 nodes can-stop node-2
 troupe nodes replace node-3
 await status_shows 'no problems'
 
