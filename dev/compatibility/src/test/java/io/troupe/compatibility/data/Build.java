@@ -91,7 +91,8 @@ public record Build(List<Path> classPath, List<String> options) {
     }
   }
 
-  private static Path placeOf(Class<?> type) throws URISyntaxException {
+  /** Returns the jar or the directory that has a class. */
+  public static Path placeOf(Class<?> type) throws URISyntaxException {
     return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
   }
 

@@ -2,6 +2,8 @@ package io.troupe.compatibility.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Preconditions;
+import com.google.common.util.concurrent.internal.InternalFutureFailureAccess;
 import io.troupe.compatibility.data.Build;
 import io.troupe.compatibility.data.NeedsBuiltReleases;
 import io.troupe.compatibility.data.Release;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.iq80.leveldb.impl.Iq80DBFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,7 +77,11 @@ class ProgramsTest {
   @MethodSource("programs")
   @Tag("soak")
   void a_program_sees_on_the_release_what_is_kept(String program) throws Exception {
+    // One program moves from Pekko's own LevelDB plugin, which needs these libraries.
     Build.of(Release.LATEST)
+        .withClasses(Build.placeOf(Iq80DBFactory.class))
+        .withClasses(Build.placeOf(Preconditions.class))
+        .withClasses(Build.placeOf(InternalFutureFailureAccess.class))
         .withClasses(classes)
         .run(directory.resolve("log"), List.of("Program", program, data(), seen()));
 
