@@ -1,6 +1,7 @@
 package io.troupe.testing;
 
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
@@ -26,8 +27,21 @@ public final class DirectoriesInMemory implements TempDirFactory {
   /** Makes such a directory without JUnit. The caller deletes it. */
   public static Path create() throws IOException {
     return Boolean.getBoolean("tests.inMemory") && hasRoomInMemory()
-        ? Files.createTempDirectory(MEMORY, "junit-")
+        ? Files.createTempDirectory(linkToMemory(), "junit-")
         : Files.createTempDirectory("junit-");
+  }
+
+  /** A node whose directory is not below {@code java.io.tmpdir} would be a server. */
+  private static Path linkToMemory() throws IOException {
+    Path link =
+        Path.of(
+            System.getProperty("java.io.tmpdir"),
+            "troupe-memory-" + System.getProperty("user.name"));
+    try {
+      return Files.createSymbolicLink(link, MEMORY);
+    } catch (FileAlreadyExistsException _) {
+      return link;
+    }
   }
 
   private static boolean hasRoomInMemory() throws IOException {

@@ -58,6 +58,7 @@ record TroupeSettings(
    */
   static TroupeSettings from(Config system, Address self, ClassLoader loader) {
     try {
+      RemovedKeys.check(system);
       KnownKeys.check(system, loader);
       TroupeSettings settings = read(system, self, NodeModules.load(system, loader));
       settings.checkSections();

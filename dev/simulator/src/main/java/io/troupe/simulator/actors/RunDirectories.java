@@ -1,11 +1,14 @@
 package io.troupe.simulator.actors;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.UUID;
 
 /**
@@ -41,6 +44,11 @@ public final class RunDirectories {
         Directories.deleteAll(directory);
       }
     }
+  }
+
+  /** Returns the setting by which a node takes these directories for a laptop's. */
+  static Config asTemporary() {
+    return ConfigFactory.parseMap(Map.of("java.io.tmpdir", parent().toString()));
   }
 
   private static Path parent() {

@@ -1,0 +1,38 @@
+package io.troupe.actors.internal.node;
+
+import static java.util.Map.entry;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The keys that the latest release has and this one lacks, each with what takes its place. */
+final class RemovedKeys {
+  private static final String BY_COMMAND =
+      "A server begins a store or a group only on a command, such as `troupe init`. To have a"
+          + " laptop wait too, set troupe.sharding.bootstrap = command";
+
+  private static final List<Map.Entry<String, String>> REPLACEMENTS =
+      List.of(entry("troupe.sharding.no-such-key", BY_COMMAND));
+
+  private RemovedKeys() {}
+
+  /** Refuses a configuration that has such keys, and names them all. */
+  static void check(Config config) {
+    String steps =
+        REPLACEMENTS.stream()
+            .filter(removed -> config.hasPath(removed.getKey()))
+            .map(removed ->
+                "%s (%s) no longer exists: remove it. %s"
+                    .formatted(
+                        removed.getKey(),
+                        config.getValue(removed.getKey()).origin().description(),
+                        removed.getValue()))
+            .collect(Collectors.joining("\n"));
+    if (!steps.isEmpty()) {
+      throw new TroupeConfigurationException(steps);
+    }
+  }
+}
