@@ -116,7 +116,7 @@ exits 1 entity BankAccount nobody
 step "Replace a lost disk"
 stop KILL 3
 rm -r node-3
-start 3 -Dtroupe.raft.begin-groups=off
+start 3 -Dtroupe.sharding.bootstrap=command
 await status_shows 'troupe nodes replace node-3'
 troupe status
 exits 1 nodes can-stop node-2
@@ -155,8 +155,8 @@ await status_shows 'troupe recover'
 troupe status
 exits 2 recover
 troupe recover --yes
-start 4 -Dtroupe.raft.begin-groups=off
-start 5 -Dtroupe.raft.begin-groups=off
+start 4 -Dtroupe.sharding.bootstrap=command
+start 5 -Dtroupe.sharding.bootstrap=command
 await status_shows 'no problems'
 troupe status
 anna_is_whole

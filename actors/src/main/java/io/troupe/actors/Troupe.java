@@ -54,6 +54,21 @@ public final class Troupe implements Extension {
   }
 
   /**
+   * Lets this node begin the application's groups, registers and synods that have no data on any
+   * member, now and for the life of its data directory. A server begins none before, as it cannot
+   * tell a first start from the loss of all volumes. {@code troupe init} does the same.
+   *
+   * <p>Call it once, on one of the first members, because an operator has said so. An application
+   * that calls it at each start would begin empty groups after such a loss.
+   *
+   * @return completes when the permit is durable
+   * @throws TroupeConfigurationException if this node has no {@code troupe.node-id}
+   */
+  public CompletionStage<Done> init() {
+    return node.init();
+  }
+
+  /**
    * Starts this node's replica of {@code group} and returns at once; requests wait until a leader
    * is elected.
    *

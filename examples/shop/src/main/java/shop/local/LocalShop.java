@@ -53,7 +53,7 @@ public final class LocalShop implements AutoCloseable {
   }
 
   public static void main(String[] args) throws IOException {
-    Path directory = Path.of("target", "data").toAbsolutePath();
+    Path directory = Path.of("target", "data");
     int port = Integer.getInteger("shop.port", 8080);
     try {
       LocalShop shop = new LocalShop(directory, port);
@@ -62,7 +62,7 @@ public final class LocalShop implements AutoCloseable {
       shop.nodes()
           .forEach(
               it -> System.out.println("The dashboard of " + it.name() + ": " + it.dashboard()));
-      System.out.println("Its data and logs are in " + directory + ".");
+      System.out.println("Its data and logs are in " + directory.toAbsolutePath() + ".");
     } catch (BindException taken) {
       System.err.println("Port " + port + " is in use. Name another with -Dshop.port=...");
       System.exit(1);
@@ -145,10 +145,8 @@ public final class LocalShop implements AutoCloseable {
         Map.of(
             "nodes",
                 nodes.stream()
-                    .map(
-                        it ->
-                            Map.of(
-                                "name", it.name(), "state", state(it), "dashboard", it.dashboard()))
+                    .map(it ->
+                        Map.of("name", it.name(), "state", state(it), "dashboard", it.dashboard()))
                     .toList(),
             "provider", statusOf(provider, provider.charges()),
             "warehouse", statusOf(warehouse, warehouse.orders())));

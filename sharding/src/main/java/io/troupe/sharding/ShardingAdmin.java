@@ -110,14 +110,18 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Begins a new, empty store in a cluster whose nodes have {@code troupe.sharding.bootstrap =
-   * command}. Call it once in the life of a cluster, on any node, because an operator has said so.
-   * An application that calls it at each start would begin an empty store after a loss of its
-   * volumes.
+   * Begins a new, empty store in a cluster of servers, or of laptops with {@code
+   * troupe.sharding.bootstrap = command}. Call it once in the life of a cluster, on any node,
+   * because an operator has said so. An application that calls it at each start would begin an
+   * empty store after a loss of its volumes.
    *
    * <p>Refused if any node has a store, and if a founding node has other settings. Also refused if
    * a founding node, a seed node or a contact point does not answer within 15 seconds. Of two calls
    * at once, one is refused.
+   *
+   * <p>It also lets the founding nodes {@linkplain io.troupe.actors.Troupe#init begin the
+   * application's groups}. In a store that exists, it does that for this node, if the application
+   * has started groups here that may not begin.
    *
    * <p>With {@code troupe.sharding.switch.replaces}, it also opens a store that is closed and
    * empty, so that the application begins without the data of the replaced plugins. It is refused
@@ -246,11 +250,11 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Restores the newest backup of a target into this cluster, which must be empty. Its nodes must
-   * all have {@code troupe.sharding.bootstrap = command}, or else {@code await-restore = on}. Its
-   * nodes and its number of shards may differ from those of the old cluster. The backup is verified
-   * before anything is written, and the application gets the store only when all is loaded. Events
-   * and states keep their offsets.
+   * Restores the newest backup of a target into this cluster, which must be empty. Nodes on a
+   * laptop must all have {@code troupe.sharding.bootstrap = command}. Its nodes and its number of
+   * shards may differ from those of the old cluster. The backup is verified before anything is
+   * written, and the application gets the store only when all is loaded. Events and states keep
+   * their offsets.
    *
    * <p>If the result is unknown, or this node dies, call it again on any node: it goes on with the
    * backup that it began. Refused if the target has backups of several clusters, or if the newest

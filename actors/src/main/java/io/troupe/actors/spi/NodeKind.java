@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /**
  * Tells a server from a laptop, by the configuration alone. A laptop, which includes a test, has
  * all its ports on loopback, and a {@code troupe.data-dir} that is relative or below {@code
- * java.io.tmpdir}. Every other node is a server, and gets the stricter defaults.
+ * java.io.tmpdir}. The node of a test with Pekko's test kit and the port 0 may have any host. Every
+ * other node is a server, and gets the stricter defaults.
  *
  * @param reason the setting that decides, as a clause for a log line or an error
  */
@@ -35,8 +36,7 @@ public record NodeKind(boolean isServer, String reason) {
         .orElseGet(() -> byDirectory(config));
   }
 
-  /** Returns whether {@code troupe.data-dir} is relative, or below {@code java.io.tmpdir}. */
-  public static boolean hasLaptopDirectory(Config config) {
+  private static boolean hasLaptopDirectory(Config config) {
     // Unlike a Path, a File takes any text. The start of the node refuses one that is no path.
     File directory = new File(config.getString(DATA_DIR));
     return !directory.isAbsolute()
@@ -58,10 +58,20 @@ public record NodeKind(boolean isServer, String reason) {
   }
 
   private static Optional<String> arteryKey(Config config) {
-    return config.getString("pekko.actor.provider").equals("local")
+    return config.getString("pekko.actor.provider").matches("local|.*[.]LocalActorRefProvider")
+            || isOfTest(config)
         ? Optional.empty()
         : firstSet(
             config, "pekko.remote.artery.bind.hostname", "pekko.remote.artery.canonical.hostname");
+  }
+
+  /** Pekko's default host is the machine's address, which the node of a test need not override. */
+  private static boolean isOfTest(Config config) {
+    return config.hasPath("pekko.test.single-expect-default")
+        && config.getString("pekko.remote.artery.canonical.port").equals("0")
+        && config.getString("troupe.node-id").isEmpty()
+        && Stream.of("pekko.cluster.seed-nodes", "troupe.sharding.founding-nodes")
+            .noneMatch(key -> config.hasPath(key) && !ConfigLists.values(config, key).isEmpty());
   }
 
   private static Optional<String> managementKey(Config config) {

@@ -28,6 +28,11 @@ public interface NodeModule {
     return List.of();
   }
 
+  /** Returns whether the module's settings have a laptop wait for a command, as a server does. */
+  default boolean waitsForCommand(Config config) {
+    return false;
+  }
+
   /** Returns the options of the module's groups, so that the sections they name are checked. */
   default List<GroupOptions> groupOptions() {
     return List.of();

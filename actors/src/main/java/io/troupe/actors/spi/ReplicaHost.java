@@ -67,6 +67,15 @@ public interface ReplicaHost {
   /** Returns the random id that this node's data directory got when it was created. */
   UUID directoryId();
 
+  /**
+   * Returns whether the application has started a group, a register or a synod here, and this node
+   * may begin none until {@link #init}.
+   */
+  boolean awaitsInit();
+
+  /** Does what {@link io.troupe.actors.Troupe#init} does. */
+  CompletionStage<Done> init();
+
   /** Opens this node's journal now, which may take seconds. Otherwise the first replica does. */
   void openJournal();
 

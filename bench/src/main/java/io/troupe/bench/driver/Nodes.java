@@ -55,7 +55,10 @@ public final class Nodes implements AutoCloseable {
     return ActorSystem.create(
         Behaviors.empty(),
         systemName,
-        ConfigFactory.load(ConfigFactory.parseString(common + settings)));
+        // Wherever the directories are, the nodes are laptops, and begin their stores by
+        // themselves.
+        ConfigFactory.parseString("java.io.tmpdir = /")
+            .withFallback(ConfigFactory.load(ConfigFactory.parseString(common + settings))));
   }
 
   /**

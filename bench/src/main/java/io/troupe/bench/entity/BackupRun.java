@@ -268,7 +268,7 @@ final class BackupRun {
                 "-Dpekko.remote.artery.bind.bind-timeout=60s",
                 "-XX:MetaspaceSize=128m",
                 "--add-opens=java.base/java.nio=ALL-UNNAMED",
-                "-Dtroupe.sharding.await-restore=on"));
+                "-Dtroupe.sharding.bootstrap=command"));
     options.addAll(List.of(more));
     if (!maxRate.isEmpty()) {
       options.add("-Dtroupe.sharding.backup.max-rate=" + maxRate);

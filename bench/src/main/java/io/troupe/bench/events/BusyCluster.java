@@ -130,7 +130,7 @@ final class BusyCluster implements AutoCloseable {
   void loseLastDisk() throws RunFailed, IOException {
     killLast();
     Directories.deleteAll(spec.directoryOf(size()));
-    startNext("troupe.raft.begin-groups = off\n");
+    startNext("troupe.sharding.bootstrap = command\n");
     for (Work work : declared) {
       ask(size() - 1, Step.DECLARE, work, 0);
     }

@@ -157,7 +157,7 @@ final class SizedStore implements AutoCloseable {
   /** Starts all nodes as the founders of a store that waits for a restore. */
   void startForRestore() throws IOException {
     List<String> all = IntStream.range(0, nodes()).mapToObj(SizedStore::idOf).toList();
-    founding = "founding-nodes = %s, replicas = %d, await-restore = on".formatted(all, nodes());
+    founding = "founding-nodes = %s, replicas = %d, bootstrap = command".formatted(all, nodes());
     for (int node = 0; node < nodes(); node++) {
       start(node);
     }

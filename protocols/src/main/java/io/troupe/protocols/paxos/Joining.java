@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides when an acceptor may vote. One that has lost its disk has forgotten what it promised and
@@ -59,6 +60,7 @@ public final class Joining {
   private long outdated;
   private boolean asksAgain;
   private boolean votes;
+  private BooleanSupplier beginPermit = () -> true;
 
   /** Whether the acceptor has promised something as a member. */
   private boolean hasPromised;
@@ -93,6 +95,14 @@ public final class Joining {
               + " has the members "
               + remembered.members().keySet());
     }
+  }
+
+  /**
+   * Has this acceptor ask {@code permit} before it begins with others that are no members either.
+   * Without the permit, it becomes a member once another one has begun.
+   */
+  public void beginOnlyWith(BooleanSupplier permit) {
+    beginPermit = permit;
   }
 
   /** Returns whether the acceptor may promise and accept. It stays so. */
@@ -197,6 +207,9 @@ public final class Joining {
   private void beginOrTakeOver() {
     boolean isNew = heard.values().stream().noneMatch(AcceptorMembership::isMember);
     if (isNew && heard.keySet().containsAll(quorums.members())) {
+      if (!beginPermit.getAsBoolean()) {
+        return;
+      }
       Map<NodeId, Long> all = new TreeMap<>();
       heard.forEach((node, theirs) -> all.put(node, theirs.log()));
       if (all.equals(beginners)) {

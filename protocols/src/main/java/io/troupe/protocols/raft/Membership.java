@@ -8,6 +8,7 @@ import io.troupe.protocols.raft.RaftMessage.AppendEntries;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /**
  * Says who the members of the group are, by the log of this replica, and what it may do as one of
@@ -18,6 +19,9 @@ final class Membership {
   private final PersistentState state;
   private final Members configured;
   private final boolean mayBegin;
+
+  /** Whether this replica may call the election that begins the group. */
+  BooleanSupplier beginPermit = () -> true;
 
   /** Nodes that were heard to be of another group. */
   private final Set<NodeId> otherGroups = new HashSet<>();
@@ -111,8 +115,8 @@ final class Membership {
    * @param holdsMore whether a candidate lacks entries that this replica has
    */
   boolean mayStand(long commitIndex, boolean holdsMore) {
-    if (hasNoLog() && !mayBegin) {
-      return false;
+    if (hasNoLog()) {
+      return mayBegin && isVoter(members) && beginPermit.getAsBoolean();
     } else if (holdsMore && !quorums.contains(self)) {
       return true;
     }

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -74,6 +75,14 @@ public final class RaftReplica {
             settings, self, configured, mayBegin, state, random, promises, catchUpPermit);
     this.role = Follower.withoutLeader(context, 0);
     this.announced = announcement();
+  }
+
+  /**
+   * Has this replica ask {@code permit} before it calls the election that begins the group. It asks
+   * again after each election timeout, and votes for another member without the permit.
+   */
+  public void beginOnlyWith(BooleanSupplier permit) {
+    context.membership.beginPermit = permit;
   }
 
   /** Has this replica ask {@code permit} before it sends committed frames to a follower. */

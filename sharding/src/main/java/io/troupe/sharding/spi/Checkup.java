@@ -1,7 +1,7 @@
 package io.troupe.sharding.spi;
 
 import com.typesafe.config.Config;
-import io.troupe.actors.spi.NodePorts;
+import io.troupe.actors.spi.NodeKind;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
@@ -16,7 +16,6 @@ import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
-import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -34,14 +33,12 @@ public final class Checkup {
   private static final Set<String> ADVICE = Set.of("too-few-racks", "engine-outgrown");
 
   /** Health reports these too, and the doctor in more cases. */
-  private static final Set<FindingCode> WIDER =
-      EnumSet.of(FindingCode.FOUNDER_MAY_FOUND, FindingCode.NODE_NOT_REPORTING);
+  private static final Set<FindingCode> WIDER = EnumSet.of(FindingCode.NODE_NOT_REPORTING);
 
   /** The answer of one node, which other modules only carry. It can be written and read as JSON. */
   public record Answer(Examination examination) {
 
-    /** Returns whether other machines can reach the node. If not, it may be a developer's. */
-    public boolean reachesNetwork() {
+    public boolean isOfServer() {
       return examination.isOnNetwork();
     }
   }
@@ -81,7 +78,7 @@ public final class Checkup {
     Results results = new Results();
     long storedBytes = StoreNode.get(system).health().storedBytes();
     MachineChecks.run(Machine.read(ReplicaHost.get(system).directory(""), storedBytes), results);
-    SettingChecks.run(config, host, Instant.now(), results);
+    SettingChecks.run(config, host, results);
     management
         .gap()
         .map(gap ->
@@ -91,7 +88,7 @@ public final class Checkup {
         .ifPresent(results.findings()::add);
     return new Answer(
         new Examination(
-            management.isOnNetwork() || NodePorts.areOnNetwork(config, host),
+            management.isOnNetwork() || NodeKind.of(config).isServer(),
             !config.getString("troupe.sharding.backup.target").isEmpty(),
             results.findings().stream().map(Examination.Line::of).toList(),
             results.unchecked().stream().map(Examination.Line::of).toList(),

@@ -39,7 +39,7 @@ final class NodeConfig {
             mailbox.latest-join.mailbox-type = io.troupe.testkit.cluster.LatestJoinMailbox
             deployment."/cluster/core/daemon".mailbox = pekko.actor.mailbox.latest-join
           }
-          pekko.management.http { hostname = "127.0.0.1", port = 0 }
+          pekko.management.http { hostname = "127.0.0.1", bind-hostname = "", port = 0 }
           troupe.gateway.direct { port = 0, bind-port = "" }
           """);
 
@@ -47,6 +47,9 @@ final class NodeConfig {
   private static final int SHARDS = 3;
 
   private static final String AUTO_START = "troupe.sharding.auto-start";
+
+  /** A node whose directory lies below this one is a laptop, wherever the test has put it. */
+  private static final String TEMPORARY = "java.io.tmpdir";
 
   private NodeConfig() {}
 
@@ -82,9 +85,13 @@ final class NodeConfig {
             .map(kind -> textOf(loaded, "pekko.persistence." + kind + ".plugin"))
             .filter(id -> id.matches("[\\w-]+([.][\\w-]+)*"))
             .anyMatch(id -> textOf(loaded, id + ".class").startsWith("io.troupe.sharding."));
-    return isStoreUsed || !loaded.hasPath(AUTO_START)
-        ? loaded
-        : ConfigFactory.load(node.withFallback(ConfigFactory.parseMap(Map.of(AUTO_START, false))));
+    Config whole =
+        isStoreUsed || !loaded.hasPath(AUTO_START)
+            ? loaded
+            : ConfigFactory.load(
+                node.withFallback(ConfigFactory.parseMap(Map.of(AUTO_START, false))));
+    // The system property of that name has won in the load.
+    return node.withOnlyPath(TEMPORARY).withFallback(whole);
   }
 
   private static String textOf(Config config, String key) {
@@ -104,6 +111,8 @@ final class NodeConfig {
             "troupe.node-id",
             node,
             "troupe.data-dir",
-            directory.toString()));
+            directory.toString(),
+            TEMPORARY,
+            directory.toAbsolutePath().getRoot().toString()));
   }
 }

@@ -3,6 +3,8 @@ package io.troupe.actors.internal.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.FileSystemType;
+import io.troupe.actors.spi.NodeKind;
 import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -14,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param doubt why the path is probably not the one that was meant, with the fix
  */
-record DataDirSetting(Path path, Optional<String> doubt) {
+record DataDirSetting(Path path, NodeKind kind, Optional<String> doubt) {
   private static final String KEY = "troupe.data-dir";
 
   /** The character that a parser puts in the place of bytes that it cannot decode. */
@@ -26,7 +28,7 @@ record DataDirSetting(Path path, Optional<String> doubt) {
     Optional<String> doubt =
         mistakeIn(text).map(mistake -> setting + " " + mistake).or(() -> miswrittenSection(system));
     try {
-      return new DataDirSetting(Path.of(text), doubt);
+      return new DataDirSetting(Path.of(text), NodeKind.of(system), doubt);
     } catch (InvalidPathException wrong) {
       throw new TroupeConfigurationException(
           doubt.orElse(setting + " is no path: " + reason(text, wrong)), wrong);
@@ -37,13 +39,44 @@ record DataDirSetting(Path path, Optional<String> doubt) {
    * Returns the path for a node that is about to use it. A doubtful one is accepted only if a node
    * has its data there already.
    *
-   * @throws TroupeConfigurationException with the doubt
+   * @throws TroupeConfigurationException with the doubt, or if a server's data would not last
    */
   Path require() {
     if (doubt.isPresent() && !hasData()) {
       throw new TroupeConfigurationException(doubt.get());
     }
+    if (kind.isServer()) {
+      requireLasting();
+    }
     return path;
+  }
+
+  private void requireLasting() {
+    String setting = KEY + " = \"" + path + "\"";
+    if (!path.isAbsolute()) {
+      throw new TroupeConfigurationException(
+          "%s, and %s depends on the working directory. %s"
+              .formatted(
+                  kind.whyServer(),
+                  setting,
+                  hasData()
+                      ? "To keep its data, write %s = \"%s\""
+                          .formatted(KEY, path.toAbsolutePath().normalize())
+                      : "Name an absolute directory on a volume that lasts"));
+    }
+    Optional<String> risk =
+        FileSystemType.of(path).flatMap(type -> type.loss().map(loss -> type.name() + ", " + loss));
+    if (risk.isPresent()) {
+      throw new TroupeConfigurationException(
+          "%s, and %s is on %s. %s"
+              .formatted(
+                  kind.whyServer(),
+                  setting,
+                  risk.get(),
+                  hasData()
+                      ? "Move the directory to a volume that lasts, and name it there"
+                      : "Mount a volume that lasts there, or name another directory"));
+    }
   }
 
   /** A node without a node-id has its data in a subdirectory. */

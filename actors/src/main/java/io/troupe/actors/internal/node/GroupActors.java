@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -80,6 +81,7 @@ final class GroupActors {
       RunningNode node,
       ReplicatedGroup<?, ?, ?> group,
       Members configured,
+      BooleanSupplier beginPermit,
       ReplicaSettings replicaSettings) {
     ReplicaStorage storage = storageOf(node, group.id());
     AtomicReference<LogPosition> copyNeeded = new AtomicReference<>(LogPosition.ORIGIN);
@@ -89,6 +91,7 @@ final class GroupActors {
                 new GroupContext(group.id(), node.self(), replicaSettings, surroundings),
                 untyped(group),
                 configured,
+                beginPermit,
                 storage,
                 resources,
                 node.staleDisks(),

@@ -180,7 +180,7 @@ final class GroupSettingsReader {
         MessageSize.read(troupe, "client.max-frame-bytes"),
         troupe.count("client.max-writes-in-flight"),
         MessageSize.read(troupe, "raft.snapshot-chunk-bytes"),
-        mayBegin && troupe.flag("raft.begin-groups"),
+        mayBegin,
         options.announceLeaders(),
         preferredLeader,
         troupe.flag("raft.leases"),

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,8 +49,17 @@ final class LocalGroups {
     this.pending = pending;
   }
 
-  synchronized <C, Q, R> HostedGroup<C, Q, R> start(
+  /** Starts a replica of one of Troupe's own groups, whose owner decides when it may begin. */
+  <C, Q, R> HostedGroup<C, Q, R> start(
       RunningNode node, ReplicatedGroup<C, Q, R> group, GroupSettings settings) {
+    return start(node, group, settings, () -> true);
+  }
+
+  synchronized <C, Q, R> HostedGroup<C, Q, R> start(
+      RunningNode node,
+      ReplicatedGroup<C, Q, R> group,
+      GroupSettings settings,
+      BooleanSupplier beginPermit) {
     requireNew(group.id());
     if (!settings.voters().contains(node.self()) && !hasReplica(node, group.id())) {
       LOG.info(
@@ -60,7 +70,7 @@ final class LocalGroups {
           Members.of(settings.voters()));
     }
     GroupHandle<C, Q, R> handle =
-        add(node, group, settings.replica(), replica(node, group, settings));
+        add(node, group, settings.replica(), replica(node, group, settings, beginPermit));
     withReplica.put(group.id(), handle);
     return handle;
   }
@@ -75,7 +85,7 @@ final class LocalGroups {
   synchronized CompletionStage<Done> addReplica(
       RunningNode node, GroupId id, GroupSettings settings) {
     GroupHandle<?, ?, ?> group = known(id);
-    GroupActors.Factory next = replica(node, group.description(), settings);
+    GroupActors.Factory next = replica(node, group.description(), settings, () -> true);
     return end(node, group)
         .thenApply(ended -> {
           withReplica.put(id, group);
@@ -140,8 +150,12 @@ final class LocalGroups {
   }
 
   private GroupActors.Factory replica(
-      RunningNode node, ReplicatedGroup<?, ?, ?> group, GroupSettings settings) {
-    return actors.replica(node, group, Members.of(settings.voters()), settings.replica());
+      RunningNode node,
+      ReplicatedGroup<?, ?, ?> group,
+      GroupSettings settings,
+      BooleanSupplier beginPermit) {
+    return actors.replica(
+        node, group, Members.of(settings.voters()), beginPermit, settings.replica());
   }
 
   private GroupActors.Factory caller(

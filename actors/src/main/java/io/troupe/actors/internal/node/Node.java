@@ -14,6 +14,7 @@ import io.troupe.actors.internal.pekko.NodeContract;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
+import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.Contact;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -194,6 +196,19 @@ public final class Node implements ReplicaHost, Extension {
   }
 
   @Override
+  public boolean awaitsInit() {
+    return running().beginPermit().isAwaited();
+  }
+
+  @Override
+  public CompletionStage<Done> init() {
+    BeginPermit permit = host().beginPermit();
+    return CompletableFuture.runAsync(
+            permit::give, system.dispatchers().lookup(TroupeDispatcher.IO))
+        .thenApply(_ -> Done.getInstance());
+  }
+
+  @Override
   public Optional<CopyProgress> copyProgress() {
     return actors.copyProgress();
   }
@@ -341,7 +356,7 @@ public final class Node implements ReplicaHost, Extension {
           .filter(warning -> !hasReplica(group.id()) && !hasWarnedOfVoters.getAndSet(true))
           .ifPresent(LOG::warn);
     }
-    return groups.start(node, group, read);
+    return groups.start(node, group, read, node.beginPermit().of(Addressee.group(group.id())));
   }
 
   @Override

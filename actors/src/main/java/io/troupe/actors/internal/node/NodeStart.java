@@ -23,6 +23,7 @@ import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.internal.transport.direct.TlsCheck;
 import io.troupe.actors.internal.transport.history.StaleDiskDetector;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.NodeKind;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.DataDirectory;
@@ -98,6 +99,12 @@ final class NodeStart {
       ByteBudget requests,
       Consumer<Callers<?, ?>> careFor) {
     SerializationCheck.exemptTroupe(system);
+    NodeKind kind = NodeKind.of(settings.config());
+    LOG.info(
+        "Node {} has the defaults of a {}, as {}",
+        self,
+        kind.isServer() ? "server" : "laptop",
+        kind.reason());
     settings.warnings().forEach(LOG::warn);
     settings.dataDir().doubt().ifPresent(LOG::warn);
     if (surroundings.address().hasGlobalScope()) {
@@ -124,6 +131,7 @@ final class NodeStart {
     NodeLevel level =
         new NodeLevel(self, directory, settings.maxLevel(), met, surroundings::nanoTime, delay);
     ActorRef<NodeCommand> root = null;
+    BeginPermit beginPermit;
     long incarnation;
     LeaseFile leaseFile;
     StaleDiskDetector staleDisks;
@@ -134,6 +142,7 @@ final class NodeStart {
         Identity prober = new Identity(system.name(), self, directory.id(), isGuest, ofProbe);
         root = refuseBesideOlderNodes(prober, directory, level, filter);
       }
+      beginPermit = BeginPermit.open(directory, !hasRun, settings.waitsForCommand());
       level.store(Compatibility.OLDEST);
       incarnation = nextIncarnation(directory);
       staleDisks = openStaleDiskDetector(self, directory, incarnation);
@@ -178,7 +187,8 @@ final class NodeStart {
     NodeJournal journal = new NodeJournal(settings, directory);
     onEnd(system, journal::close);
     PaxosStart paxos =
-        new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
+        new PaxosStart(
+            self, settings, journal, surroundings, actor, beginPermit, requests, careFor);
     if (system.address().hasGlobalScope()) {
       OwnCertificate.watch(system);
     }
@@ -189,6 +199,7 @@ final class NodeStart {
         self,
         isGuest,
         directory,
+        beginPermit,
         journal,
         actor,
         paxos,

@@ -42,6 +42,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.Props;
@@ -56,6 +57,7 @@ final class PaxosStart {
   private final NodeJournal journal;
   private final Surroundings surroundings;
   private final ActorRef<NodeCommand> node;
+  private final BeginPermit beginPermit;
   private final ByteBudget requests;
   private final Consumer<Callers<?, ?>> onCallers;
   private final Set<Addressee> started = new HashSet<>();
@@ -69,6 +71,7 @@ final class PaxosStart {
       NodeJournal journal,
       Surroundings surroundings,
       ActorRef<NodeCommand> node,
+      BeginPermit beginPermit,
       ByteBudget requests,
       Consumer<Callers<?, ?>> onCallers) {
     this.self = self;
@@ -76,6 +79,7 @@ final class PaxosStart {
     this.journal = journal;
     this.surroundings = surroundings;
     this.node = node;
+    this.beginPermit = beginPermit;
     this.requests = requests;
     this.onCallers = onCallers;
   }
@@ -142,13 +146,15 @@ final class PaxosStart {
      * @param plan adds each of them
      */
     private void roles(Consumer<RoleContext> plan) {
+      BooleanSupplier permit = beginPermit.of(id);
       node.tell(
           new NodeCommand.Start(
               id,
               (gateway, supervisor) -> {
                 RoleMail mail = new RoleMail(self, gateway);
                 gateway.tell(new GatewayCommand.Register(id, mail));
-                plan.accept(new RoleContext(id.name(), self, surroundings, mail, supervisor));
+                plan.accept(
+                    new RoleContext(id.name(), self, surroundings, permit, mail, supervisor));
                 return children;
               }));
     }

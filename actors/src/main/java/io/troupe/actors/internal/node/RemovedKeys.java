@@ -15,7 +15,14 @@ final class RemovedKeys {
           + " laptop wait too, set troupe.sharding.bootstrap = command";
 
   private static final List<Map.Entry<String, String>> REPLACEMENTS =
-      List.of(entry("troupe.sharding.no-such-key", BY_COMMAND));
+      List.of(
+          entry(
+              "troupe.management.doctor.production",
+              "The doctor judges each cluster that has a server"),
+          entry("troupe.raft.begin-groups", BY_COMMAND),
+          entry("troupe.sharding.await-restore", BY_COMMAND),
+          entry("troupe.sharding.may-found", BY_COMMAND),
+          entry("troupe.sharding.may-found-until", BY_COMMAND));
 
   private RemovedKeys() {}
 

@@ -20,6 +20,7 @@ record RunningNode(
     NodeId self,
     boolean isGuest,
     DataDirectory directory,
+    BeginPermit beginPermit,
     NodeJournal journal,
     ActorRef<NodeCommand> actor,
     PaxosStart paxos,

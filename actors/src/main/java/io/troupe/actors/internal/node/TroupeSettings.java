@@ -12,6 +12,7 @@ import io.troupe.actors.internal.transport.NodeLevel;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.NodeKind;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.internal.settings.Section;
@@ -98,6 +99,12 @@ record TroupeSettings(
                 DoubtfulSettings.in(system).stream(),
                 modules.stream().flatMap(module -> module.check(system).stream()))
             .toList());
+  }
+
+  /** Returns whether this node begins nothing by itself. */
+  boolean waitsForCommand() {
+    return NodeKind.of(config).isServer()
+        || modules.stream().anyMatch(module -> module.waitsForCommand(config));
   }
 
   /** A node relies on four fifths of a lease. In that time each of the two nodes must beat. */

@@ -1,5 +1,6 @@
 package io.troupe.compatibility.data;
 
+import com.typesafe.config.ConfigFactory;
 import io.troupe.compatibility.data.Scenario.Engine;
 import io.troupe.sharding.ReplicatedSharding;
 import java.io.IOException;
@@ -17,7 +18,11 @@ final class Entities {
   private static final EntityTypeKey<Notebook.Command> TYPE =
       EntityTypeKey.create(Notebook.Command.class, Notebook.TYPE);
 
-  static final String AWAIT_RESTORE = "troupe.sharding.await-restore = on";
+  /** Has a node wait for a restore, in the words of the release that runs. */
+  static final String AWAIT_RESTORE =
+      ConfigFactory.defaultReference().hasPath("troupe.sharding.await-restore")
+          ? "troupe.sharding.await-restore = on"
+          : "troupe.sharding.bootstrap = command";
 
   private Entities() {}
 

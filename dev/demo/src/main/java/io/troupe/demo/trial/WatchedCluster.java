@@ -31,7 +31,7 @@ final class WatchedCluster implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration BETWEEN_PROBES = Duration.ofMillis(250);
   private static final String JOINING = "node-4";
-  private static final String JOINS = "troupe { raft.begin-groups = off, sharding.rack = c }";
+  private static final String JOINS = "troupe { sharding.bootstrap = command, sharding.rack = c }";
 
   private final List<Integer> managementPorts = FreePorts.take(NODES.size());
   private final LocalCluster cluster;

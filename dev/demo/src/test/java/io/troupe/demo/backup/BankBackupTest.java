@@ -194,7 +194,7 @@ class BankBackupTest {
   /** Money that is underway in the backup arrives by its durable sends. */
   private void restoreAndAudit(Taken taken) {
     String id = taken.backup().id();
-    ActorSystem<?> system = start(COMMON + "troupe.sharding { shards = 2, await-restore = on }");
+    ActorSystem<?> system = start(COMMON + "troupe.sharding { shards = 2, bootstrap = command }");
     try {
       done(ShardingAdmin.get(system).restore(target(), id, progress -> {}));
       Bank bank = Bank.start(system, "restored");

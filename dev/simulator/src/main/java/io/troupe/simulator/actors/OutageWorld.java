@@ -77,7 +77,7 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     pass(Duration.ofSeconds(10));
     forgetTerms();
     between.run();
-    configureAll("troupe.sharding { await-restore = on, shards = " + shards + "}");
+    configureAll("troupe.sharding { bootstrap = command, shards = " + shards + "}");
     all().forEach(ActorNode::wipe);
     all().forEach(ActorNode::restart);
   }

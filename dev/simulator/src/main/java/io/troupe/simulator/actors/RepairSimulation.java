@@ -184,7 +184,7 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
     node.crash(Loss.EVERYTHING);
     node.wipe();
     if (!scenario.isUnattended()) {
-      node.configure(ConfigFactory.parseString("troupe.raft.begin-groups = off"));
+      node.configure(ConfigFactory.parseString("troupe.sharding.bootstrap = command"));
     }
     wiped.add(node.id());
   }

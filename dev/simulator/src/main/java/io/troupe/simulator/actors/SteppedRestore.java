@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.backup.restore.BackupChoice;
 import io.troupe.sharding.internal.backup.restore.Destination;
 import io.troupe.sharding.internal.backup.restore.Replicas;
 import io.troupe.sharding.internal.backup.restore.Restore;
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.job.Job;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * of its own in production. Here each of its requests lets virtual time pass until it is answered.
  */
 final class SteppedRestore implements Destination, Replicas {
+  private static final int BEGIN_ATTEMPTS = 5;
+
   private final ActorWorld<?> world;
   private final Destination real;
   private final @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad;
@@ -82,6 +85,7 @@ final class SteppedRestore implements Destination, Replicas {
       int loads,
       @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
     ShardAccess access = StoreNode.get(at.system()).shards();
+    beginStoreIfAwaited(world, StoreNode.get(at.system()).bootstrap());
     world.await(at.node() + " knows no shards", () -> access.placedNow().isPresent());
     Destination shards = BackupModule.destinationOf(at.system(), access.placedNow().orElseThrow());
     Optional<Path> keys = Optional.of(world.path(BackupFiles.KEYS)).filter(Files::exists);
@@ -100,6 +104,13 @@ final class SteppedRestore implements Destination, Replicas {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);
+    }
+  }
+
+  /** Repeats the command as an operator does, until all founders run and have answered. */
+  private static void beginStoreIfAwaited(ActorWorld<?> world, LocalBootstrap bootstrap) {
+    for (int attempt = 0; attempt < BEGIN_ATTEMPTS && bootstrap.awaitsCommand(); attempt++) {
+      world.get(bootstrap.begin(/* isForRestore= */ true));
     }
   }
 

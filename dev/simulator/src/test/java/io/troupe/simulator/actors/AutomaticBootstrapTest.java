@@ -9,10 +9,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Without a command, a node founds no store if there may be one already. */
+/** Without a command, a laptop founds no store if there may be one already. */
 @Tag("ci")
 class AutomaticBootstrapTest extends BootstrapSteps {
-  private static final String FAR = "troupe.sharding.may-found-until = \"3000-01-01T00:00:00Z\"\n";
   private static final String NO_CONTACTS = "troupe.gateway.contact-points = []\n";
 
   @ParameterizedTest
@@ -44,15 +43,10 @@ class AutomaticBootstrapTest extends BootstrapSteps {
   @CsvSource(
       delimiter = '|',
       value = {
-        "troupe.sharding.may-found = off | may-found is off",
-        "troupe.sharding.may-found-until = \"2000-01-01T00:00:00Z\" | has passed",
-        "troupe.raft.begin-groups = off | begin-groups is off",
         SEEDS_IN_A_LINE + " | is the only founder, and has not heard from",
         "pekko.cluster.seed-nodes = [" + N2 + "] | has not joined",
-        "pekko.cluster.seed-nodes = [] | set troupe.sharding.may-found-until",
+        "pekko.cluster.seed-nodes = [] | start Troupe on [pekko://simulated@n2",
         "troupe.gateway.contact-points = [] | list all nodes in troupe.gateway.contact-points",
-        "troupe.sharding.may-found-until = \"3000-01-01T00:00:00Z\" | start Troupe on"
-            + " [pekko://simulated@n2",
         "troupe.sharding.founding-nodes = [n2] | is none of the founding nodes [n2]"
       })
   @OwnWorld
@@ -74,16 +68,12 @@ class AutomaticBootstrapTest extends BootstrapSteps {
 
   @Test
   @Given(settings = SOLE_FOUNDER + SEEDS)
-  void a_sole_founder_founds_when_its_seed_nodes_have_answered_or_it_has_a_time() {
+  void a_sole_founder_founds_when_its_seed_nodes_have_answered() {
     loseAll();
     world.node(0).restart();
     world.pass(A_WHILE);
     requireWaits(0, "has not heard from");
     world.all().forEach(ActorNode::restart);
-    requireWritesOnceFounded();
-
-    loseAll();
-    startEmpty(0, FAR);
     requireWritesOnceFounded();
   }
 
@@ -108,7 +98,7 @@ class AutomaticBootstrapTest extends BootstrapSteps {
     awaitGrowth();
     all().forEach(world::kill);
     world.node(2).restart();
-    startEmpty(0, FAR);
+    startEmpty(0, "");
     world.pass(A_WHILE);
     requireWaits(0, "n3:1 has a store already");
   }
@@ -128,11 +118,10 @@ class AutomaticBootstrapTest extends BootstrapSteps {
     world.kill(0);
   }
 
-  /** Health then has one finding, which names the key that would keep the store safe. */
   private void awaitGrowth() {
     world.await(
         "the store has not grown",
-        () -> world.problemsAt(0).toString().contains("bootstrap = command"));
+        () -> world.store(0).ring().placement().filter(it -> it.nodes().size() == 3).isPresent());
     world.pass(A_WHILE);
     assertThat(placement().nodes()).hasSize(3);
     assertThat(placement().moves()).isEmpty();

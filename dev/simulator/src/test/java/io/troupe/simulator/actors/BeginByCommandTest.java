@@ -67,8 +67,7 @@ class BeginByCommandTest extends BootstrapSteps {
       delimiter = '|',
       value = {
         "troupe.sharding.shards = 5 | node n3 has troupe.sharding.shards = 5, not 2",
-        "troupe.sharding.bootstrap = automatic | node n3 does not wait for a command",
-        "troupe.raft.begin-groups = off | node n3 has troupe.raft.begin-groups = off"
+        "troupe.sharding.bootstrap = automatic | node n3 does not wait for a command"
       })
   @Tag("ci")
   @OwnWorld

@@ -134,7 +134,7 @@ class CallKeysTest extends CallSteps {
     node.wipe();
     node.configure(
         ConfigFactory.parseString(
-            "troupe.sharding { await-restore = on, shards = " + shards + " }"));
+            "troupe.sharding { bootstrap = command, shards = " + shards + " }"));
     node.restart();
     start();
     SteppedRestore.run(world, NodeProcess.of(node), backup, Integer.MAX_VALUE);

@@ -375,7 +375,7 @@ class HealthTest extends StoreSteps {
           world
               .all()
               .get(0)
-              .configure(ConfigFactory.parseString("troupe.sharding.may-found = off"));
+              .configure(ConfigFactory.parseString("troupe.sharding.bootstrap = command"));
 
           loseDisk(0);
 

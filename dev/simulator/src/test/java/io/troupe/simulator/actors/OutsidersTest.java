@@ -143,7 +143,7 @@ class OutsidersTest extends StoreSteps {
     world.forgetTerms();
     for (ActorNode<?> node : world.all()) {
       node.wipe();
-      node.configure(ConfigFactory.parseString("troupe.sharding.await-restore = on"));
+      node.configure(ConfigFactory.parseString("troupe.sharding.bootstrap = command"));
       node.restart();
     }
     world.pass(Duration.ofSeconds(10));

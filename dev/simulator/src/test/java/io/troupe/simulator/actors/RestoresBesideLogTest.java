@@ -59,7 +59,7 @@ class RestoresBesideLogTest extends StoreSteps {
     for (ActorNode<?> node : world.all()) {
       node.wipe();
       node.configure(
-          ConfigFactory.parseString("troupe.sharding { await-restore = on, shards = 3 }"));
+          ConfigFactory.parseString("troupe.sharding { bootstrap = command, shards = 3 }"));
     }
     IntStream.range(0, founders()).forEach(node -> world.node(node).restart());
   }

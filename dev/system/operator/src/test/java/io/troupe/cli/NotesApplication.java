@@ -68,7 +68,7 @@ final class NotesApplication implements AutoCloseable {
     return new NotesApplication(
         describe(data, locations)
             .settings(settings)
-            .settings("troupe.sharding.await-restore = on")
+            .settings("troupe.sharding.bootstrap = command")
             .startUnready());
   }
 

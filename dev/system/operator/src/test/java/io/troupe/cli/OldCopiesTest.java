@@ -140,7 +140,7 @@ class OldCopiesTest {
     assertThat(troupe(A, "nodes", "reject-copy", "--yes").failed(1)).contains("was admitted");
     cluster.kill(A);
     Path aside = Files.move(cluster.directory(A), directory.resolve("aside"));
-    cluster.startUnready(A, "troupe.raft.begin-groups = off");
+    cluster.startUnready(A, "troupe.sharding.bootstrap = command");
     awaitProblem(B, "troupe nodes replace node-1");
     troupe(B, "nodes", "replace", A).done();
     awaitNoProblems();

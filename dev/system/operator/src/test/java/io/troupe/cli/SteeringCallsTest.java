@@ -160,7 +160,7 @@ class SteeringCallsTest {
       node.close();
       attempts.clear();
       outcomes.clear();
-      start("troupe.sharding.await-restore = " + load.startsWith("backup"));
+      start(load.startsWith("backup") ? "troupe.sharding.bootstrap = command" : "");
 
       run(load + " --pause-calls").done();
 

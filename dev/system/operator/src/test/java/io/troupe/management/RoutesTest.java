@@ -231,7 +231,7 @@ class RoutesTest {
     Notes.add(node, "Saved|1", "kept");
     Path target = files.resolve("a backup");
     String settings =
-        "troupe.sharding.await-restore = on\ntroupe.management.locations = [\"%s\"]"
+        "troupe.sharding.bootstrap = command\ntroupe.management.locations = [\"%s\"]"
             .formatted(files);
 
     JsonNode backup =

@@ -19,6 +19,12 @@ public final class NodeSettings {
   public static final String NO_NETWORK =
       "pekko { actor.provider = local, cluster.seed-nodes = [] }\n";
 
+  /**
+   * Of a server, though it listens on loopback: its directory no longer counts as temporary. That
+   * directory must be on a disk.
+   */
+  public static final String SERVER = "java.io.tmpdir = /elsewhere\n";
+
   /** Makes the store the default of all persistent actors. */
   public static final String PLUGINS =
       """

@@ -114,7 +114,7 @@ class MovedOffsetsTest {
   @Test
   void projections_go_on_after_a_restore_into_other_shards(@TempDir Path directory) {
     try (Rig cluster =
-        cluster(directory, "troupe.sharding { shards = 5, await-restore = on }").startUnready()) {
+        cluster(directory, "troupe.sharding { shards = 5, bootstrap = command }").startUnready()) {
       ActorSystem<?> system = cluster.system("node-1");
 
       Jobs.done(

@@ -74,7 +74,7 @@ class FiveReplicasTest {
       Jobs.done(admin.backup(backups, false, progress -> {}));
     }
 
-    String restoring = "troupe.sharding { shards = 2, replicas = 1, await-restore = on }";
+    String restoring = "troupe.sharding { shards = 2, replicas = 1, bootstrap = command }";
     try (Rig cluster =
         Rig.of(1, directory.resolve("new"))
             .settings(restoring)

@@ -93,27 +93,4 @@ class FoundingTest {
       assertThat(second.ring().placement()).isEmpty();
     }
   }
-
-  @Test
-  void founders_that_may_not_found_serve_their_store_and_no_empty_one() {
-    String off = "troupe.sharding.may-found = off\n";
-    try (Rig cluster = Rig.of(1, directory).start()) {
-      Accounts.init(cluster.system("node-1"));
-      Accounts.deposit(cluster.system("node-1"), "anna", 5);
-      cluster.stop("node-1");
-
-      cluster.startUnready(
-          "node-1", off + "troupe.data-dir = \"" + directory.resolve("not-mounted") + "\"");
-      StoreNode empty =
-          LoggingTestKit.warn("may-found is off")
-              .withCheckExcess(false)
-              .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-1")));
-      assertThat(empty.ring().placement()).isEmpty();
-      cluster.stop("node-1");
-
-      cluster.startUnready("node-1", off);
-      Accounts.init(cluster.system("node-1"));
-      assertThat(Accounts.balance(cluster.system("node-1"), "anna")).isEqualTo(5);
-    }
-  }
 }

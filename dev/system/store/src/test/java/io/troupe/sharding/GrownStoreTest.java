@@ -75,9 +75,7 @@ class GrownStoreTest {
 
     cluster.kill("node-1");
     cluster.systems().forEach(Accounts::init);
-    start(
-        "node-1",
-        allSeeds() + disk("new") + "troupe { raft.begin-groups = off, sharding.may-found = off }");
+    start("node-1", allSeeds() + disk("new") + "troupe { sharding.bootstrap = command }");
     untilAsserted(() ->
         assertThat(problems("node-2"))
             .anyMatch(it -> it.contains("`troupe nodes replace node-1`")));

@@ -35,7 +35,7 @@ class JobRulesTest {
   private static final String NODE = "node-1";
   private static final String BUSY = "is running on node node-1: wait for its end";
   private static final String STOPPED = "node node-1 has stopped";
-  private static final String AWAITS_RESTORE = "troupe.sharding.await-restore = on";
+  private static final String AWAITS_RESTORE = "troupe.sharding.bootstrap = command";
   private static final String SNAPSHOTS = "pekko.persistence.snapshot-store.local";
   private static final String APART_FROM_CONSENSUS = ".*(troupe-job|sharding.plugin-dispatcher).*";
   private static final String PARTIAL_EXPORT = "glob:**.partial";

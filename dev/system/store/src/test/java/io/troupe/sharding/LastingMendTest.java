@@ -368,7 +368,7 @@ class LastingMendTest {
     Path file = directory.resolve("export.jsonl");
     done(node.admin().export(file, "diary", "imported", progress -> {}));
 
-    try (Rig second = describe("second", "troupe.sharding.await-restore = on").startUnready()) {
+    try (Rig second = describe("second", "troupe.sharding.bootstrap = command").startUnready()) {
       MendingNode other = new MendingNode(second.system("node-1"));
       done(other.admin().restore(target, progress -> {}));
       done(other.admin().importFrom(file, progress -> {}));

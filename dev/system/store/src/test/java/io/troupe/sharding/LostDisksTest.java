@@ -230,7 +230,7 @@ class LostDisksTest {
   }
 
   private void startEmpty(String node) {
-    cluster.startUnready(node, "troupe.raft.begin-groups = off");
+    cluster.startUnready(node, "troupe.sharding.bootstrap = command");
   }
 
   /** A late message of a stopped node makes that node reachable again for a moment. */

@@ -78,8 +78,8 @@ class MendSequencesTest {
     Rig.Builder rig =
         Rig.of(1, directory.resolve("store-" + store))
             .settings(
-                "troupe.sharding { snapshot-store.snapshot-is-optional = on, await-restore = %s }"
-                    .formatted(store > 0))
+                "troupe.sharding { snapshot-store.snapshot-is-optional = on, bootstrap = %s }"
+                    .formatted(store > 0 ? "command" : "automatic"))
             .onStart(diaries::init);
     return store > 0 ? rig.startUnready() : rig.start();
   }

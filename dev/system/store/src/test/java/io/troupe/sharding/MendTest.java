@@ -332,7 +332,7 @@ class MendTest {
     Path file = directory.resolve("export.jsonl");
     done(node.admin().export(file, "account", "imported", progress -> {}));
 
-    try (Rig second = describe("second", "troupe.sharding.await-restore = on").startUnready()) {
+    try (Rig second = describe("second", "troupe.sharding.bootstrap = command").startUnready()) {
       MendingNode other = new MendingNode(second.system("node-1"));
       done(other.admin().restore(target, progress -> {}));
       done(other.admin().importFrom(file, progress -> {}));

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Founders lose their disks, and their store is restored. Its other nodes still have theirs. */
 @Tag("ci")
 class OldNodesTest {
-  private static final String AWAIT = "troupe.sharding.await-restore = on\n";
+  private static final String AWAIT = "troupe.sharding.bootstrap = command\n";
 
   private final Path directory;
   private final URI target;

@@ -60,7 +60,7 @@ import troupe.shaded.protobuf.ByteString;
 class RestoreTest {
   private static final String REMEMBER = "pekko.cluster.sharding.remember-entities = on\n";
   private static final String AWAIT =
-      "troupe.sharding { await-restore = on, entities.max-held-time = 10m }\n";
+      "troupe.sharding { bootstrap = command, entities.max-held-time = 10m }\n";
   private static final List<String> NAMES = List.of("anna", "ben", "carl", "dora", "emil");
 
   private final Path directory;
@@ -212,7 +212,7 @@ class RestoreTest {
       assertThat(get(admin(cluster, "node-1").restore(target, progress -> {})))
           .isInstanceOf(AdminResult.Refused.class)
           .asString()
-          .contains("troupe.sharding.await-restore = on");
+          .contains("troupe.sharding.bootstrap = command");
     }
   }
 
@@ -242,9 +242,9 @@ class RestoreTest {
           .asString()
           .contains("a restore is running");
       String careless = "careless";
-      cluster.startUnready(careless, NodeSettings.GUEST + "troupe.sharding.await-restore = off");
+      cluster.startUnready(careless, NodeSettings.GUEST + "troupe.sharding.bootstrap = automatic");
       CompletionStage<Long> seenByCareless = countIds(cluster, careless);
-      get(StoreNode.get(cluster.system(careless)).shards().open());
+      get(StoreNode.get(cluster.system(careless)).shards().placed());
       cluster.stop("node-2");
       assertThat(get(first)).isInstanceOf(AdminResult.Unknown.class);
       awaitProblem(cluster, "node-3", "if that was interrupted");
@@ -265,7 +265,7 @@ class RestoreTest {
   @Test
   void shards_that_the_caller_left_closed_are_opened_by_the_waiting_nodes() {
     try (Rig cluster = Rig.of(1, directory.resolve("new")).settings(AWAIT).startUnready()) {
-      List<Shard> shards = get(StoreNode.get(cluster.system("node-1")).shards().placed()).all();
+      List<Shard> shards = beginForRestore(cluster);
       get(shards.get(0).loadStatus());
       shards.forEach(shard -> get(shard.load(Load.newBuilder().setBegin("1-1.0").build())));
       get(
@@ -290,9 +290,7 @@ class RestoreTest {
             .settings(AWAIT + "troupe.sharding.shards = 31")
             .startUnready()) {
       cluster.nodes().forEach(node -> admin(cluster, node));
-      get(StoreNode.get(cluster.system("node-1")).shards().placed())
-          .all()
-          .forEach(shard -> get(shard.loadStatus()));
+      beginForRestore(cluster).forEach(shard -> get(shard.loadStatus()));
       long began = System.nanoTime();
       Duration cpuBefore = cpu();
       done(admin(cluster, "node-1").restore(target, progress -> {}));
@@ -304,6 +302,13 @@ class RestoreTest {
 
       assertThat(countIds(cluster, "node-2").toCompletableFuture().join()).isEqualTo(entities);
     }
+  }
+
+  private static List<Shard> beginForRestore(Rig cluster) {
+    StoreNode store = StoreNode.get(cluster.system("node-1"));
+    until("the node waits for a command", store.bootstrap()::isIdle);
+    done(store.bootstrap().begin(/* isForRestore= */ true));
+    return get(store.shards().placed()).all();
   }
 
   private static Duration cpu() {

@@ -62,7 +62,7 @@ class RestoredErasuresTest {
       String name,
       BiFunction<ShardingAdmin, Consumer<Progress>, CompletionStage<AdminResult<Backup>>> how) {
     List<String> steps = new CopyOnWriteArrayList<>();
-    try (Rig cluster = describe(name, "troupe.sharding.await-restore = on").startUnready()) {
+    try (Rig cluster = describe(name, "troupe.sharding.bootstrap = command").startUnready()) {
       MendingNode node = new MendingNode(cluster.system("node-1"));
       done(how.apply(node.admin(), now -> steps.add(now.step())));
       return Stream.concat(

@@ -109,7 +109,7 @@ class ReturningMajorityTest {
 
     start(2);
     settings =
-        "troupe { sharding.may-found = off, data-dir = \"%s\" }"
+        "troupe { sharding.bootstrap = command, data-dir = \"%s\" }"
             .formatted(directory.resolve("empty"));
     start(1);
     assertNoCluster();

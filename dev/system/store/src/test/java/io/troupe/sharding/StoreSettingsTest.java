@@ -43,8 +43,6 @@ class StoreSettingsTest {
           founding-nodes = [{ weight = 2 }]        | node
           founding-nodes = [{ node = a, rack = "x y" }] | rack "x y"
           rack = "eu west"                         | use 1 to 64 letters
-          may-found = maybe                        | use on or off
-          await-restore = maybe                    | use on or off
           hold-timeout = soon                      | duration
           down-after = 1s                          | from 2 s to 1 h
           max-object-bytes = 1                     | from 64 KiB to 1 GiB
@@ -147,12 +145,16 @@ class StoreSettingsTest {
         .allMatch(warning -> warning.contains("TroupeJoinDecider"));
   }
 
-  /** An empty text is what a failed command leaves in a variable. */
   @ParameterizedTest
-  @CsvSource({"''", "tomorrow", "2030-01-31", "2030-01-31T12:00:00"})
-  void the_end_of_founding_must_be_a_time_with_a_zone(String time) {
-    assertRefused(
-        "troupe.sharding.may-found-until = \"" + time + "\"", "may-found-until", "T12:00:00Z");
+  @CsvSource({
+    "troupe.sharding.may-found, troupe.sharding.bootstrap = command",
+    "troupe.sharding.may-found-until, troupe.sharding.bootstrap = command",
+    "troupe.sharding.await-restore, troupe.sharding.bootstrap = command",
+    "troupe.raft.begin-groups, troupe init",
+    "troupe.management.doctor.production, has a server"
+  })
+  void a_key_that_is_gone_is_refused_with_its_replacement(String key, String replacement) {
+    assertRefused(key + " = on", key, "remove it", replacement);
   }
 
   private static void assertRefused(String line, String... parts) {

@@ -55,8 +55,8 @@ public final class DoctorCommand implements Callable<Integer> {
   private static void print(JsonNode diagnosis, Printer out) {
     if (!diagnosis.path("production").asBoolean()) {
       out.line(
-          "not judged, as a developer's cluster. To judge it, set"
-              + " troupe.management.doctor.production = on");
+          "not judged, as no node is a server: all listen only on loopback, and have a relative or"
+              + " temporary troupe.data-dir");
       return;
     }
     diagnosis.path("findings").forEach(it -> print(it, it.path("severity").asText(), out));

@@ -17,10 +17,13 @@ import picocli.CommandLine.Spec;
     name = "init",
     mixinStandardHelpOptions = true,
     description = {
-      "Begin a new, empty store.",
+      "Begin a new, empty store, and the application's own groups.",
       "",
-      "Nodes with troupe.sharding.bootstrap = command wait for this. Start all founding nodes, and"
-          + " run it once, at any node. It is refused if a node has a store.",
+      "Servers wait for this, as do laptops with troupe.sharding.bootstrap = command. Start all"
+          + " founding nodes, and run it once, at any node. It is refused if a node has a store.",
+      "",
+      "For groups, registers and synods without a store, or on nodes that have joined later, run it"
+          + " at one of their first members.",
       "",
       "Do not run it in each deployment: it would begin an empty store when the volumes are not"
           + " mounted. After a loss of all disks, use `troupe backup restore SOURCE` in its place.",
@@ -36,8 +39,11 @@ public class InitCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     NodeClient client = connection.client();
     try (Printer out = new Printer(spec)) {
-      client.send(Request.post("/init"));
-      out.done("the store has begun. Now follow `troupe status`");
+      boolean hasStore = !client.send(Request.post("/init")).isEmpty();
+      out.done(
+          hasStore
+              ? "the store has begun. Now follow `troupe status`"
+              : "the groups of this node may begin. Now follow `troupe group status`");
     }
     return ExitCode.OK;
   }

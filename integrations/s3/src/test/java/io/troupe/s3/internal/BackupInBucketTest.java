@@ -97,7 +97,7 @@ class BackupInBucketTest {
       Backup full = done(backup);
       assertThat(proxy.mostUploadsAtOnce()).isBetween(2, 4);
 
-      ActorSystem<Void> restored = start("new", "await-restore = on");
+      ActorSystem<Void> restored = start("new", "bootstrap = command");
       AtomicBoolean hasFailed = new AtomicBoolean();
       Consumer<Progress> failWhileLoading =
           progress -> {
@@ -170,7 +170,7 @@ class BackupInBucketTest {
         assertThat(Backups.verify(TARGET, progress -> {})).isEmpty();
       }
 
-      ActorSystem<Void> restored = start("new", "shards = 5, await-restore = on" + keyFile);
+      ActorSystem<Void> restored = start("new", "shards = 5, bootstrap = command" + keyFile);
       assertThat(done(ShardingAdmin.get(restored).restore(TARGET, progress -> {})))
           .isEqualTo(increment);
       assertThat(await(states(restored).getObject("Cart|small")).value()).contains("second");

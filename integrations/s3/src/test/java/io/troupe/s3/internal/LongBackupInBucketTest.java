@@ -90,7 +90,7 @@ class LongBackupInBucketTest {
     try (TestCluster fresh =
         TestCluster.in(directory.resolve("new"))
             .size(1)
-            .settings("troupe.sharding { shards = 5, await-restore = on }")
+            .settings("troupe.sharding { shards = 5, bootstrap = command }")
             .build()) {
       ActorSystem<?> node = fresh.start("node-1");
       assertThat(get(ShardingAdmin.get(node).restore(TARGET, progress -> {})))

@@ -53,15 +53,23 @@ public final class MemberJobs {
         HealthAnswer::isYes);
   }
 
+  /** Begins the store, and the application's groups. In a store that exists, only those. */
   public CompletionStage<AdminResult<Placement>> init() {
+    if (store.ring().placement().isPresent() && host.awaitsInit()) {
+      return run(Order.of("init", "begin empty groups"), _ -> permitGroups());
+    }
     return runner.run(
         JobKind.MEMBERS,
         Order.of("init", "begin an empty store"),
         progress -> {},
         job -> runner.beginStore(job, /* isForRestore= */ false),
-        (job, shards) ->
-            CompletableFuture.completedStage(
-                new AdminResult.Done<>(store.ring().placement().orElseThrow())));
+        (_, _) -> permitGroups());
+  }
+
+  private CompletionStage<AdminResult<Placement>> permitGroups() {
+    CompletionStage<?> permitted =
+        host.awaitsInit() ? host.init() : CompletableFuture.completedStage(true);
+    return permitted.thenApply(_ -> new AdminResult.Done<>(store.ring().placement().orElseThrow()));
   }
 
   public CompletionStage<AdminResult<Placement>> drain(NodeId node) {

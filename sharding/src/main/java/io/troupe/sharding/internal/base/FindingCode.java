@@ -88,7 +88,6 @@ public enum FindingCode {
   WORKERS_WAIT(WARNING),
   WORKERS_FAIL(WARNING),
   PARTLY_SWITCHED(CRITICAL),
-  FOUNDER_MAY_FOUND(WARNING),
 
   // Only the doctor reports these, from NO_BACKUP to SETTINGS_DIFFER
   NO_BACKUP(WARNING),

@@ -1,8 +1,6 @@
 package io.troupe.sharding.internal.node;
 
-import com.typesafe.config.Config;
 import io.troupe.sharding.internal.base.FindingCode;
-import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -21,18 +19,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the store from the application until a backup is restored, if the node has {@value #KEY} or
- * a restore has founded the store. It asks the shards in turn. A shard is opened only when all have
- * their records, so one that is open is enough. The gate then opens the others too, in case the
- * restoring node has died in between. Thread-safe.
+ * Keeps the store from the application until a backup is restored, if a restore has founded the
+ * store. It asks the shards in turn. A shard is opened only when all have their records, so one
+ * that is open is enough. The gate then opens the others too, in case the restoring node has died
+ * in between. Thread-safe.
  */
 public final class RestoreGate {
-  public static final String KEY = "troupe.sharding.await-restore";
-
   private static final Logger LOG = LoggerFactory.getLogger(RestoreGate.class);
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
-  private final boolean hasKey;
   private volatile boolean isEnabled;
   private volatile Runnable onAllOpen = () -> {};
   private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
@@ -46,10 +41,7 @@ public final class RestoreGate {
   private final AtomicReference<LoadStatus> known =
       new AtomicReference<>(LoadStatus.getDefaultInstance());
 
-  RestoreGate(Config config) {
-    this.hasKey = isEnabledIn(config);
-    this.isEnabled = hasKey;
-  }
+  RestoreGate() {}
 
   /**
    * Closes the gate of a store that a restore has founded. Call it before {@link #await}.
@@ -61,11 +53,7 @@ public final class RestoreGate {
     isEnabled = true;
   }
 
-  static boolean isEnabledIn(Config config) {
-    return StoreSettings.section(config).flag("await-restore");
-  }
-
-  /** Returns whether this node was started to wait for a restore, which may be over by now. */
+  /** Returns whether the store waited for a restore when this node started its shards. */
   public boolean isEnabled() {
     return isEnabled;
   }
@@ -87,19 +75,17 @@ public final class RestoreGate {
       case IN_USE ->
           List.of(
               FindingCode.RESTORE_AWAITED.of(
-                  "this node serves nothing, because %s is on, but the cluster has data and cannot be restored"
-                      .formatted(KEY),
-                  "switch it off, or start all nodes with it and with empty data directories"));
+                  "this node serves nothing, because its store waits for a restore, but has data"
+                      + " and cannot be restored",
+                  "start all nodes with empty data directories, and run `troupe backup restore"
+                      + " SOURCE`"));
       case EMPTY, UNRECOGNIZED ->
           List.of(
               FindingCode.RESTORE_AWAITED.of(
-                  "this node serves nothing until a backup is restored, because " + cause(),
+                  "this node serves nothing until a backup is restored, because a restore has begun"
+                      + " its store",
                   "run `troupe backup restore SOURCE`"));
     };
-  }
-
-  private String cause() {
-    return hasKey ? KEY + " is on" : "a restore has begun its store";
   }
 
   /** Begins to watch the shards. Completes when the application may use them. Call it once. */
@@ -107,7 +93,7 @@ public final class RestoreGate {
     if (!isEnabled) {
       return CompletableFuture.completedStage(true);
     }
-    LOG.info("Entities, plugins and queries wait until a backup is restored, as {}", cause());
+    LOG.info("Entities, plugins and queries wait until a backup is restored");
     toAsk.addAll(shards);
     notOpen.set(shards.size());
     askAtIntervals(shards.get(0));

@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.base.ViewSettings;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
+import io.troupe.sharding.internal.cluster.ring.FoundingRule;
 import io.troupe.sharding.internal.cluster.ring.RingCheck;
 import io.troupe.sharding.spi.AuditTrail;
 import java.time.Duration;
@@ -67,7 +68,6 @@ public final class StoreModule implements NodeModule {
     LeaseTimes.check(config);
     StoreSettings.downAfter(config);
     LeaveSettings.read(config).warning().ifPresent(warnings::add);
-    RestoreGate.isEnabledIn(config);
     DiskReserve.configuredIn(config);
     AutoStart.isEnabledIn(config);
     EntitySettings entities = EntitySettings.read(config);
@@ -95,6 +95,11 @@ public final class StoreModule implements NodeModule {
   @Override
   public List<String> unprotected(Config config, boolean isOnNetwork) {
     return isOnNetwork ? AuditTrail.weakness(config).stream().toList() : List.of();
+  }
+
+  @Override
+  public boolean waitsForCommand(Config config) {
+    return FoundingRule.read(config).isByCommand();
   }
 
   @Override

@@ -95,7 +95,7 @@ public final class StoreNode implements Extension {
     this.host = ReplicaHost.get(system);
     this.bootstrap = LocalBootstrap.get(system.classicSystem());
     StoreSettings settings = StoreSettings.read(system.settings().config());
-    this.restoreGate = new RestoreGate(system.settings().config());
+    this.restoreGate = new RestoreGate();
     this.self = LocalNode.join(system);
     if (self.holds()) {
       settings.requireHeapForShards();

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -51,6 +52,7 @@ public final class ReplicaActor {
    * The replica to run.
    *
    * @param configured the group's first members
+   * @param beginPermit whether this replica may call the election that begins the group
    * @param promises what leases stand on
    * @param copyNeeded passes a {@link MachineReply.CopyNeeded} on to the replica's next life
    */
@@ -58,6 +60,7 @@ public final class ReplicaActor {
       GroupContext context,
       ReplicatedGroup<Object, Object, Object> group,
       Members configured,
+      BooleanSupplier beginPermit,
       ReplicaStorage storage,
       NodeResources node,
       StaleDiskDetector staleDisks,
@@ -194,6 +197,7 @@ public final class ReplicaActor {
             context.surroundings().newRandom(),
             setup.promises(),
             data.catchUp());
+    raft.beginOnlyWith(setup.beginPermit());
     long earlier = Math.max(recovered.state().incarnation(), firstLogName);
     long incarnation = setup.incarnations().next(context.group(), earlier);
     OldCopyGuard guard = new OldCopyGuard(setup.staleDisks(), context.group(), raft, firstLogName);

@@ -36,6 +36,7 @@ public final class RegisterAcceptorActor extends RegisterRole {
             memory,
             setup.context().newIncarnation(memory.standing()),
             now());
+    acceptor.joining().beginOnlyWith(setup.context().beginPermit());
     this.shell = shell;
     this.log = new JoiningLog(setup.context(), memory.standing().isMember());
     this.compaction = new Compaction(compactAfterEvents, shell, memory);

@@ -34,6 +34,7 @@ public final class AcceptorActor extends SynodRole {
             memory,
             setup.context().newIncarnation(memory.standing()),
             now());
+    acceptor.joining().beginOnlyWith(setup.context().beginPermit());
     this.shell = shell;
     this.log = new JoiningLog(setup.context(), memory.standing().isMember());
   }

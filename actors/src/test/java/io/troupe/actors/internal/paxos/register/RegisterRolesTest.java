@@ -56,6 +56,7 @@ class RegisterRolesTest {
               new GroupId("seats"),
               SELF,
               new SystemClock(),
+              () -> true,
               new RoleMail(SELF, gateway.getRef()::tell),
               supervisor.getRef()),
           QuorumSystem.majority(List.of(SELF, PEER)),

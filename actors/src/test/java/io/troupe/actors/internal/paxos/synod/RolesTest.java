@@ -53,6 +53,7 @@ class RolesTest {
               ID,
               SELF,
               new SystemClock(),
+              () -> true,
               new RoleMail(SELF, gateway.getRef()::tell),
               supervisor.getRef()),
           SYNOD,

@@ -117,7 +117,7 @@ class CallsTest {
   /** The last step of each subscription, and the state of each letter. */
   private static final Map<String, Object> LATEST = new ConcurrentHashMap<>();
 
-  private static final String AWAIT_RESTORE = "troupe.sharding.await-restore = on";
+  private static final String AWAIT_RESTORE = "troupe.sharding.bootstrap = command";
   private static final Provider PROVIDER = new Provider();
   private static Rig cluster;
 

@@ -144,7 +144,7 @@ class OnceDataTest {
 
   @Test
   void a_restore_into_fewer_shards_neither_loses_nor_repeats_a_send_and_delivers_only_at_its_end() {
-    try (Rig cluster = newCluster("troupe.sharding.await-restore = on").startUnready()) {
+    try (Rig cluster = newCluster("troupe.sharding.bootstrap = command").startUnready()) {
       ActorSystem<?> node = cluster.system("node-1");
       Purse.HANDLED.removeIf(command -> command.startsWith("v:"));
       List<String> handledEarly = new CopyOnWriteArrayList<>();

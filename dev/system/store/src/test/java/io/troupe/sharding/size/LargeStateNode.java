@@ -46,7 +46,8 @@ final class LargeStateNode {
     Path directory = Path.of(arguments[1]);
     Config config = ConfigFactory.parseString(arguments[3]).withFallback(ConfigFactory.load());
     if (Files.exists(directory.resolve(arguments[0] + "-again"))) {
-      config = ConfigFactory.parseString("troupe.raft.begin-groups = off").withFallback(config);
+      config =
+          ConfigFactory.parseString("troupe.sharding.bootstrap = command").withFallback(config);
     }
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), SYSTEM, config.resolve());
     ReplicatedSharding.get(system);

@@ -167,7 +167,7 @@ class ViewChangesTest {
       done(ShardingAdmin.get(second).backup(backups, true, UNSEEN));
     }
     try (Rig cluster =
-        oneNode("restored", localSnapshots("none") + "troupe.sharding.await-restore = on")
+        oneNode("restored", localSnapshots("none") + "troupe.sharding.bootstrap = command")
             .startUnready()) {
       ActorSystem<?> node = cluster.system("node-1");
       start(node, "Counted", VIEW);

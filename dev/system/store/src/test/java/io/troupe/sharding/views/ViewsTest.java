@@ -433,7 +433,9 @@ class ViewsTest {
     done(ShardingAdmin.get(node).export(file, UNSEEN));
 
     for (boolean restores : List.of(true, false)) {
-      String settings = "troupe.sharding { shards = 2, await-restore = " + restores + "}";
+      String settings =
+          "troupe.sharding { shards = 2, bootstrap = %s }"
+              .formatted(restores ? "command" : "automatic");
       try (Rig other =
           Rig.of(1, directory.resolve("new-" + restores))
               .settings(NodeSettings.NO_NETWORK + settings)

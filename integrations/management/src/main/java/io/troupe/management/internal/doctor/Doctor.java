@@ -170,12 +170,12 @@ public final class Doctor implements Extension {
             .filter(it -> it.getValue().isPresent())
             .map(it -> it.getKey().value())
             .toList();
-    boolean isOnNetwork =
+    boolean hasServer =
         nodes.isEmpty()
             || answers.values().stream()
                 .flatMap(Optional::stream)
-                .anyMatch(Checkup.Answer::reachesNetwork);
-    return settings.isProduction().orElse(isOnNetwork)
+                .anyMatch(Checkup.Answer::isOfServer);
+    return hasServer
         ? Diagnosis.of(nodes, Checkup.judge(system, answers), settings.accepted())
         : Diagnosis.ofDeveloper(nodes);
   }

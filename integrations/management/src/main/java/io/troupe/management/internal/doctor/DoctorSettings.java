@@ -6,16 +6,14 @@ import io.troupe.persistence.Printable;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.sharding.spi.Checkup;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
  * The settings of {@code troupe.management.doctor}.
  *
- * @param isProduction empty if the ports of the nodes decide that
  * @param accepted the codes that do not count
  */
-public record DoctorSettings(Optional<Boolean> isProduction, Set<String> accepted) {
+public record DoctorSettings(Set<String> accepted) {
 
   /**
    * Reads the settings.
@@ -33,6 +31,6 @@ public record DoctorSettings(Optional<Boolean> isProduction, Set<String> accepte
           "the doctor has no code %s. Use any of %s"
               .formatted(Printable.of(code), Checkup.codes().keySet()));
     }
-    return new DoctorSettings(section.flagOrAuto("doctor.production"), Set.copyOf(accepted));
+    return new DoctorSettings(Set.copyOf(accepted));
   }
 }

@@ -16,6 +16,7 @@ import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.StorePresence;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -57,8 +58,14 @@ public final class NodeRoutes {
     router.get("/troupe/can-stop", Access.RESERVATION, call -> canStop(store.admin().self()));
     // As `/troupe/can-stop`, for the node that is named.
     router.get("/troupe/nodes/{node}/can-stop", Access.RESERVATION, call -> canStop(node(call)));
-    // Begins a new, empty store on nodes that wait for a command. Answers a status.
-    router.post("/troupe/init", call -> store.admin().init().thenCompose(this::decided));
+    // Begins a new, empty store on nodes that wait for a command, and lets this node begin the
+    // application's groups. Answers a status. Without a store, the answer is `{}`.
+    router.post(
+        "/troupe/init",
+        call ->
+            store.isAbsent()
+                ? Troupe.get(system).init().thenApply(_ -> Json.ok(Map.of()))
+                : store.admin().init().thenCompose(this::decided));
     // Answers a status, once the drain is decided. The node is empty when its `holds` is 0 and it
     // has left `ringVoters`.
     router.post(

@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * The answer of one node to the doctor. It travels as JSON.
  *
- * @param isOnNetwork whether other machines can reach any of its ports
+ * @param isOnNetwork whether it is a server. Nodes send each other this name
  */
 public record Examination(
     boolean isOnNetwork,

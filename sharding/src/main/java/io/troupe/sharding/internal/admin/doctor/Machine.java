@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.admin.doctor;
 
+import io.troupe.actors.spi.FileSystemType;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryManagerMXBean;
@@ -31,10 +32,12 @@ public record Machine(
   public static Machine read(Path dataDirectory, long storedBytes) {
     boolean isContainer =
         System.getenv("KUBERNETES_SERVICE_HOST") != null
-            || typeOf(Path.of("/")).filter(MachineChecks::isLayerOfContainer).isPresent();
+            || FileSystemType.of(Path.of("/"))
+                .filter(FileSystemType::isLayerOfContainer)
+                .isPresent();
     Optional<String> counters = isContainer ? textOf("/proc/stat") : Optional.empty();
     return new Machine(
-        typeOf(dataDirectory),
+        FileSystemType.of(dataDirectory).map(FileSystemType::name),
         textOf("/proc/self/limits"),
         storedBytes,
         collectorsOfJvm(),
@@ -51,14 +54,6 @@ public record Machine(
         : ManagementFactory.getGarbageCollectorMXBeans().stream()
             .map(MemoryManagerMXBean::getName)
             .toList();
-  }
-
-  private static Optional<String> typeOf(Path directory) {
-    try {
-      return Optional.of(Files.getFileStore(directory).type());
-    } catch (IOException unknown) {
-      return Optional.empty();
-    }
   }
 
   private static Optional<String> textOf(String file) {

@@ -8,8 +8,6 @@ import java.util.regex.Pattern;
 /** Judges whether a node's disk, limits and JVM suit production. Pure. */
 public final class MachineChecks {
 
-  private static final Pattern IN_MEMORY = Pattern.compile("tmpfs|ramfs");
-  private static final Pattern LAYER = Pattern.compile("overlay(fs)?|aufs|fuse[.]fuse-overlayfs");
   private static final Pattern ON_NETWORK =
       Pattern.compile("nfs\\d?|cifs|smb.*|ceph|9p|fuse[.](sshfs|glusterfs|s3fs|gcsfuse|ceph-fuse)");
   private static final Pattern OPEN_FILES =
@@ -27,10 +25,6 @@ public final class MachineChecks {
   private static final int USABLE_CORES = 16;
 
   private MachineChecks() {}
-
-  static boolean isLayerOfContainer(String fileSystem) {
-    return LAYER.matcher(fileSystem).matches();
-  }
 
   public static void run(Machine machine, Results results) {
     checkFileSystem(machine, results);
@@ -79,12 +73,8 @@ public final class MachineChecks {
                 results.unchecked().add(code.of("the file system of the data is not known", fix)));
   }
 
+  /** A server does not start on a file system that loses its files. */
   private static Optional<String> riskOf(String fileSystem) {
-    if (IN_MEMORY.matcher(fileSystem).matches()) {
-      return Optional.of("which loses it at a reboot");
-    } else if (isLayerOfContainer(fileSystem)) {
-      return Optional.of("the container's own layer, which goes with the container");
-    }
     return Optional.of("a network file system, whose locks and syncs Troupe cannot rely on")
         .filter(risk -> ON_NETWORK.matcher(fileSystem).matches());
   }

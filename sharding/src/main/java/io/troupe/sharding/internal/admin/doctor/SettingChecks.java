@@ -6,8 +6,6 @@ import com.typesafe.config.ConfigRenderOptions;
 import io.troupe.actors.spi.ConfigLists;
 import io.troupe.actors.spi.NodePorts;
 import io.troupe.sharding.internal.base.FindingCode;
-import io.troupe.sharding.internal.cluster.ring.FoundingRule;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +26,6 @@ public final class SettingChecks {
           "troupe.compatibility.max-level",
           "troupe.gateway.lease",
           "troupe.management.doctor.accept",
-          "troupe.management.doctor.production",
           "troupe.raft.election-timeout",
           "troupe.raft.heartbeat-interval",
           "troupe.raft.leases",
@@ -65,16 +62,7 @@ public final class SettingChecks {
    *
    * @param host Artery's; empty without remoting
    */
-  public static void run(Config config, Optional<String> host, Instant now, Results results) {
-    if (FoundingRule.read(config).allowsAt(now)) {
-      results
-          .findings()
-          .add(
-              FindingCode.FOUNDER_MAY_FOUND.of(
-                  "founding nodes that start without their disks would begin a second, empty store",
-                  "set `%s`, and remove may-found, may-found-until and await-restore"
-                      .formatted(FoundingRule.BY_COMMAND)));
-    }
+  public static void run(Config config, Optional<String> host, Results results) {
     String exit = "pekko.coordinated-shutdown.exit-jvm";
     String afterDowning =
         "pekko.coordinated-shutdown.reason-overrides.\"org.apache.pekko.actor.CoordinatedShutdown$ClusterDowningReason$\".exit-jvm";

@@ -8,7 +8,6 @@ import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.backup.format.UnreadableBackupException;
 import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.cluster.ring.FoundingRule;
-import io.troupe.sharding.internal.node.RestoreGate;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.Refusal;
@@ -47,8 +46,8 @@ public final class Restore {
   private static final int MAX_PASSES = 4;
   private static final String ERASURES = "Erased entities";
   private static final String START_AGAIN =
-      "start a new cluster, with empty data directories and %s on all nodes (or else %s = on), and restore in the place of `troupe init`"
-          .formatted(FoundingRule.BY_COMMAND, RestoreGate.KEY);
+      "start a new cluster, with empty data directories, and restore in the place of `troupe init`. Nodes on a laptop need %s"
+          .formatted(FoundingRule.SETTING);
 
   private final Destination destination;
   private final Catalog catalog;

@@ -28,6 +28,12 @@ interface Actions {
   /** Lets this node's replica help to begin the ring group. */
   void beginRing();
 
+  /**
+   * Lets this founder of a new cluster begin the application's groups. A restore does not: it
+   * follows a loss, and a backup lacks those groups.
+   */
+  void permitGroups();
+
   void write(RingCommand command);
 
   void reply(BeginCommand command, AdminResult<Done> result);

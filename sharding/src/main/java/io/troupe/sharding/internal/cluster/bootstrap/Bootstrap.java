@@ -36,7 +36,7 @@ final class Bootstrap {
   enum State {
     /** The store has not started on this node. */
     STARTING,
-    /** The node has no store, and may not found one. */
+    /** The node has no store, is no founder, and waits for no command. */
     SEEKING_STORE,
     /** The node has no store, and founds one only by a command. */
     AWAITING_COMMAND,
@@ -162,7 +162,7 @@ final class Bootstrap {
           given,
           new AdminResult.Refused<>(
               "node %s does not wait for a command: set %s on all nodes"
-                  .formatted(facts.self(), FoundingRule.BY_COMMAND)));
+                  .formatted(facts.self(), FoundingRule.SETTING)));
     }
   }
 
@@ -195,6 +195,9 @@ final class Bootstrap {
       ticksInState = 0;
       if (state == JOINING_CLUSTER) {
         actions.pekko().show(Mark.FOUNDED);
+        if (hasBegunRing && !facts.store().getAwaitsRestore()) {
+          actions.permitGroups();
+        }
       } else if (state == ENDED) {
         actions.endNode();
       }
@@ -228,7 +231,7 @@ final class Bootstrap {
   }
 
   private boolean wantsToFound() {
-    return command != null || facts.node().filter(it -> it.mayFoundAt(facts.now())).isPresent();
+    return command != null || facts.node().filter(Facts.Node::foundsByItself).isPresent();
   }
 
   private boolean mustNotFound() {

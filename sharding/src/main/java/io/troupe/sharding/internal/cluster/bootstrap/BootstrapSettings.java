@@ -10,7 +10,6 @@ import io.troupe.sharding.internal.cluster.ring.FoundingRule;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.RingSettings;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
@@ -57,7 +56,7 @@ record BootstrapSettings(
           false,
           false,
           List.of(),
-          FoundingRule.NEVER,
+          FoundingRule.AUTOMATIC,
           List.of(),
           List.of(),
           Duration.ZERO,
@@ -141,12 +140,7 @@ record BootstrapSettings(
   }
 
   /** Returns whether this is a founder that, if it is empty, may have lost the disk of a store. */
-  boolean mayHaveLostDisk(Instant now) {
-    return isFounder() && !rule.allowsAt(now);
-  }
-
-  /** Returns whether this node, if it is empty, founds a store for a restore by itself. */
-  boolean foundsForRestore(Instant now) {
-    return isFounder() && rule.awaitsRestore() && rule.allowsAt(now);
+  boolean mayHaveLostDisk() {
+    return isFounder() && rule.isByCommand();
   }
 }

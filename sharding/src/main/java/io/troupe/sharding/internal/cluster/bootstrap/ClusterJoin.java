@@ -84,9 +84,7 @@ final class ClusterJoin {
     if (facts.store().hasTable() && facts.node().filter(it -> !it.self().holds()).isEmpty()) {
       nodes = RingRecords.holders(facts.store());
       voters = RingRecords.voters(facts.store());
-    } else if (settings.foundsForRestore(facts.now()) && !settings.seeds().isEmpty()) {
-      voters = settings.founders(); // seed nodes of the lost store may be silent for good
-    } else if (facts.pekko().contactPoints().isEmpty() && !settings.mayHaveLostDisk(facts.now())) {
+    } else if (facts.pekko().contactPoints().isEmpty() && !settings.mayHaveLostDisk()) {
       return Optional.empty();
     }
     return Optional.of(

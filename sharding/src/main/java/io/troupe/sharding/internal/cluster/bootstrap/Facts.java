@@ -40,8 +40,8 @@ record Facts(Instant now, RingState store, Optional<Node> node, Gateway gateway,
       return settings.nodes().contains(self.node());
     }
 
-    boolean mayFoundAt(Instant now) {
-      return isFounder() && settings.rule().allowsAt(now);
+    boolean foundsByItself() {
+      return isFounder() && !settings.rule().isByCommand();
     }
   }
 

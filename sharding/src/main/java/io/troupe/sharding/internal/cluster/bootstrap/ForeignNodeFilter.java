@@ -45,8 +45,6 @@ public final class ForeignNodeFilter implements PeerFilter {
   private record Stranger(
       NodeId node, long incarnation, Optional<StoreAnnouncement> standing, long heardNanos) {}
 
-  private final boolean awaitsRestore;
-  private final List<NodeId> foundersOfRestore;
   private final Runnable onRestored;
   private final JoiningNodeFilter joiningNode;
   private final boolean isGuest;
@@ -64,31 +62,17 @@ public final class ForeignNodeFilter implements PeerFilter {
   private RingState state = RingState.getDefaultInstance();
   private boolean wasRestored;
 
-  /** The store that a fellow founder has, while this node knows none. */
-  private long storeOfFounder;
-
   /**
-   * @param foundersOfRestore the founding nodes, if this node may found a store for a restore
    * @param onRestored runs when it becomes known that the store was restored; maybe repeatedly
    */
-  ForeignNodeFilter(
-      boolean awaitsRestore,
-      List<NodeId> foundersOfRestore,
-      JoiningNodeFilter.Settings ofNewcomer,
-      Runnable onRestored) {
-    this.joiningNode = new JoiningNodeFilter(ofNewcomer);
-    this.isGuest = ofNewcomer.isGuest();
-    this.awaitsRestore = awaitsRestore;
-    this.foundersOfRestore = foundersOfRestore;
+  ForeignNodeFilter(JoiningNodeFilter.Settings joining, Runnable onRestored) {
+    this.joiningNode = new JoiningNodeFilter(joining);
+    this.isGuest = joining.isGuest();
     this.onRestored = onRestored;
   }
 
-  static ForeignNodeFilter of(BootstrapSettings node, Instant now, Runnable onRestored) {
-    return new ForeignNodeFilter(
-        node.rule().awaitsRestore(),
-        node.foundsForRestore(now) ? node.founders() : List.of(),
-        JoiningNodeFilter.Settings.of(node, now),
-        onRestored);
+  static ForeignNodeFilter of(BootstrapSettings node, Runnable onRestored) {
+    return new ForeignNodeFilter(JoiningNodeFilter.Settings.of(node), onRestored);
   }
 
   /** Call it before the node meets others. */
@@ -121,17 +105,9 @@ public final class ForeignNodeFilter implements PeerFilter {
     }
   }
 
-  synchronized boolean wasRestored() {
-    return wasRestored;
-  }
-
-  boolean awaitsRestore() {
-    return awaitsRestore;
-  }
-
-  /** Returns whether this node's store was restored, or the node waits for a restore. */
+  /** Returns whether this node's store was restored. */
   public synchronized boolean isRestored() {
-    return wasRestored || awaitsRestore;
+    return wasRestored;
   }
 
   synchronized boolean hasStore() {
@@ -172,7 +148,7 @@ public final class ForeignNodeFilter implements PeerFilter {
     boolean isStranger =
         visitor.refuses()
             || visitor.isClone()
-            || theirs.map(it -> isOfOtherStore(visitor.node(), it)).orElse(known.isPresent());
+            || theirs.map(this::isOfOtherStore).orElse(known.isPresent());
     if (!isStranger) {
       if (members.contains(visitor.node()) && isReachable.test(visitor.node())) {
         reachedMillis.put(visitor.node(), timeOfDay.getAsLong());
@@ -192,15 +168,8 @@ public final class ForeignNodeFilter implements PeerFilter {
             .toText());
   }
 
-  private boolean isOfOtherStore(NodeId node, StoreAnnouncement theirs) {
-    if (!theirs.hasStore()) {
-      return false;
-    } else if (hasStore()) {
-      return theirs.foundedMillis() != state.getFoundedMillis();
-    } else if (foundersOfRestore.contains(node)) {
-      storeOfFounder = theirs.foundedMillis();
-    }
-    return !foundersOfRestore.isEmpty() && theirs.foundedMillis() != storeOfFounder;
+  private boolean isOfOtherStore(StoreAnnouncement theirs) {
+    return hasStore() && theirs.hasStore() && theirs.foundedMillis() != state.getFoundedMillis();
   }
 
   /** A store has not come from the lost disk of a member that runs, or has run beside it. */
@@ -300,9 +269,7 @@ public final class ForeignNodeFilter implements PeerFilter {
   private boolean isReplacedBy(StoreAnnouncement theirs) {
     return hasStore()
         && theirs.isRestored()
-        && (!isRestored()
-            || !theirs.hasStore()
-            || theirs.foundedMillis() > state.getFoundedMillis());
+        && (!isRestored() || theirs.foundedMillis() > state.getFoundedMillis());
   }
 
   private static String tell(StoreAnnouncement standing) {
@@ -311,6 +278,6 @@ public final class ForeignNodeFilter implements PeerFilter {
             .formatted(
                 standing.isRestored() ? "restored " : "",
                 Instant.ofEpochMilli(standing.foundedMillis()))
-        : standing.isRestored() ? "waits for a restore into a new store" : "has no store yet";
+        : "has no store yet";
   }
 }

@@ -130,24 +130,21 @@ final class FoundingCheck {
       return Optional.empty();
     }
     // A sole founder is its own majority, so no other founder remembers the store for it.
-    boolean needsAllSeeds = ring.nodes().size() == 1 && !ring.rule().hasDeadline();
-    boolean isRestore = ring.rule().awaitsRestore();
+    boolean needsAllSeeds = ring.nodes().size() == 1;
     Predicate<String> isOther = Predicate.not(facts.gateway().ofFounders()::contains);
-    // The store that a restore replaces is no objection.
-    Predicate<String> matters = isOther.and(address -> !isRestore || !foreignNodes.isAt(address));
-    List<String> met = met(facts).filter(matters).toList();
+    List<String> met = met(facts).filter(isOther).toList();
     List<String> unheard =
         settings.listed().stream()
-            .filter(matters)
+            .filter(isOther)
             .filter(it -> needsAllSeeds && !met.contains(it))
             .toList();
     boolean mustJoin =
         settings.hasCluster()
             && facts.pekko().members().isEmpty()
             && (settings.seeds().isEmpty() || settings.otherSeeds().stream().anyMatch(isOther));
-    return (mustJoin ? whyJoinFirst(facts, needsAllSeeds) : Optional.<String>empty())
+    return (mustJoin ? whyJoinFirst(facts) : Optional.<String>empty())
         .map(why -> "this node has not joined a Pekko Cluster. " + why)
-        .or(() -> isRestore ? Optional.empty() : soughtByStore())
+        .or(this::soughtByStore)
         .or(() ->
             withStore(met)
                 .map(member ->
@@ -160,16 +157,15 @@ final class FoundingCheck {
             unless(
                 unheard,
                 "this node is the only founder, and has not heard from %s, which may have its"
-                    + " store. Start those nodes. To begin an empty store without them, set"
-                    + " troupe.sharding.may-found-until to a time in the near future"));
+                    + " store. Start those nodes, or take them out of the seed nodes and contact"
+                    + " points"));
   }
 
   /**
    * An application without seed nodes may join only after its first write. Its contact points then
-   * stand for the members: all of them must be peers, which are asked for their store. A sole
-   * founder needs the operator's word, as no other founder can tell that it has lost its disk.
+   * stand for the members: all of them must be peers, which are asked for their store.
    */
-  private Optional<String> whyJoinFirst(Facts facts, boolean isUnconfirmedSoleFounder) {
+  private Optional<String> whyJoinFirst(Facts facts) {
     String fix = "To found the store before the node joins, ";
     if (!settings.seeds().isEmpty() || tick <= TICKS_BEFORE_JOIN) {
       return Optional.of("See " + RingSettings.SEED_NODES);
@@ -177,8 +173,6 @@ final class FoundingCheck {
       return Optional.of(
           "See %s. %slist all nodes in %s"
               .formatted(RingSettings.SEED_NODES, fix, BootstrapSettings.CONTACT_POINTS));
-    } else if (isUnconfirmedSoleFounder) {
-      return Optional.of(fix + "set troupe.sharding.may-found-until to a time in the near future");
     }
     Stream<String> contacts =
         settings.listed().stream().filter(it -> !facts.peers().containsValue(it));
@@ -271,9 +265,7 @@ final class FoundingCheck {
     if (facts.store().hasFounding()) {
       refusal = "has a store already: follow `troupe status` at that node";
     } else if (!own.rule().isByCommand()) {
-      refusal = "does not wait for a command: set " + FoundingRule.BY_COMMAND + " on all nodes";
-    } else if (!own.rule().beginsGroups()) {
-      refusal = "has troupe.raft.begin-groups = off: remove that key";
+      refusal = "does not wait for a command: set " + FoundingRule.SETTING + " on all nodes";
     } else if (!own.founding().equals(question.getQuestion())) {
       refusal =
           "has %s: give all nodes the same settings"
@@ -320,8 +312,10 @@ final class FoundingCheck {
                 .formatted(address))
         .or(() -> soughtByStore().filter(any -> ring.rule().isByCommand()))
         .orElseGet(() ->
-            facts.started().isFounder() || ring.rule().isByCommand()
-                ? ring.rule().whyNoFounding()
+            ring.rule().isByCommand()
+                ? "this node has found no store, and waits for one. If the cluster had a store,"
+                    + " start its nodes with their volumes, or run `troupe backup restore"
+                    + " SOURCE`. To begin a new, empty store, run `troupe init`"
                 : "this node has found no store yet, and is none of the founding nodes %s. Start these. If it is meant to be one of them, correct troupe.node-id or %s"
                     .formatted(ring.nodes(), RingSettings.KEY));
   }

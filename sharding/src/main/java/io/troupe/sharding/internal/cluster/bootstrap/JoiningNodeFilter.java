@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.cluster.bootstrap;
 import io.troupe.actors.spi.PeerFilter.Visitor;
 import io.troupe.protocols.NodeId;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ final class JoiningNodeFilter {
       boolean isGuest,
       boolean willJoin,
       boolean mustBeFound) {
-    static Settings of(BootstrapSettings node, Instant now) {
+    static Settings of(BootstrapSettings node) {
       List<NodeId> fellows = node.isFounder() ? node.founders() : List.of();
       boolean isGuest = !node.hasNodeId() && !node.isFounder();
       boolean findsOthers =
@@ -53,7 +52,7 @@ final class JoiningNodeFilter {
           fellows,
           isGuest,
           node.hasCluster() && findsOthers && (isGuest || node.usesStore()),
-          !findsOthers && !(node.isFounder() && node.rule().allowsAt(now)));
+          !findsOthers && (!node.isFounder() || node.rule().isByCommand()));
     }
   }
 

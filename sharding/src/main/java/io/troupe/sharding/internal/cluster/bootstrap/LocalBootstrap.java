@@ -83,8 +83,7 @@ public final class LocalBootstrap implements Extension {
     this.stored =
         lenient(() -> fileOf(config, pekko.address()).read())
             .orElse(RingState.getDefaultInstance());
-    this.foreignNodes =
-        ForeignNodeFilter.of(settings, Instant.now(), () -> pekko.show(Mark.RESTORED));
+    this.foreignNodes = ForeignNodeFilter.of(settings, () -> pekko.show(Mark.RESTORED));
     // A restored store must show its mark before this node is a member.
     foreignNodes.onState(stored);
     if (foreignNodes.isRestored()) {
@@ -135,8 +134,7 @@ public final class LocalBootstrap implements Extension {
   public static boolean takesOverJoin(Config config, Address self) {
     BootstrapSettings settings = settingsOf(config, self, true);
     return !settings.otherSeeds().isEmpty()
-        && (settings.mayHaveLostDisk(Instant.now())
-            || settings.foundsForRestore(Instant.now())
+        && (settings.mayHaveLostDisk()
             || lenient(() -> fileOf(config, self).exists()).orElse(false));
   }
 

@@ -136,6 +136,18 @@ final class NodeActions implements Actions {
   }
 
   @Override
+  public void permitGroups() {
+    var _ =
+        running()
+            .orElseThrow()
+            .init()
+            .exceptionally(failure -> {
+              LOG.error("This node may begin no group yet: run `troupe init` again", failure);
+              return Done.getInstance();
+            });
+  }
+
+  @Override
   public void write(RingCommand command) {
     store().orElseThrow().client().submit(command);
   }

@@ -24,7 +24,7 @@ public final class SecondStore {
   /** The way back to its store for a founder without its disk. */
   static final String REMEDY =
       "put the old disk back, or start it with an empty troupe.data-dir and"
-          + " troupe.raft.begin-groups = off, and follow `troupe status`";
+          + " troupe.sharding.bootstrap = command, and follow `troupe status`";
 
   private SecondStore() {}
 

@@ -7,7 +7,7 @@ import java.util.Optional;
  * The store of a node, as its hellos tell it.
  *
  * @param foundedMillis 0 if the node knows no store
- * @param isRestored whether that store was restored, or the node waits for a restore
+ * @param isRestored whether that store was restored
  * @param evidence only in a refusal: what the store knows of the node that is turned away
  */
 record StoreAnnouncement(long foundedMillis, boolean isRestored, Optional<KnownStore> evidence) {

@@ -53,7 +53,7 @@ final class StoreIdentity {
     return isWrong;
   }
 
-  /** ForeignNodeFilter get no question, but their evidence counts as long as they run. */
+  /** Foreign nodes get no question, but their evidence counts as long as they run. */
   void onTick(Facts facts) {
     RingState own = facts.store();
     if (!own.hasTable()) {
@@ -64,7 +64,7 @@ final class StoreIdentity {
     toAsk(facts.self(), own, heard, foreignNodes.isRestored()).forEach(actions::askForStore);
     if (!facts.started().isCurrent() || own.getIsRestored()) {
       return;
-    } else if (foreignNodes.wasRestored()) {
+    } else if (foreignNodes.isRestored()) {
       // With the record in the ring file, a node knows of the restore before it meets a peer.
       actions.write(RingCommand.newBuilder().setRestored(true).build());
     } else if (hasNetwork) {
@@ -74,7 +74,7 @@ final class StoreIdentity {
 
   /** Shards know of a restore also if the ring group has no record of it. One answer is enough. */
   private void askForOrigin(RingState own) {
-    if (!hasNoBackup && !foreignNodes.wasRestored()) {
+    if (!hasNoBackup && !foreignNodes.isRestored()) {
       actions.askShard(nextShard);
       nextShard = (nextShard + 1) % own.getFounding().getShards();
     }
@@ -83,8 +83,7 @@ final class StoreIdentity {
   void onShard(LoadStatus status) {
     switch (status.getStage()) {
       case RESTORED -> foreignNodes.noteRestored();
-      case IN_USE -> hasNoBackup = true;
-      case EMPTY -> hasNoBackup = !foreignNodes.awaitsRestore();
+      case IN_USE, EMPTY -> hasNoBackup = true;
       case LOADING, UNRECOGNIZED -> {}
     }
   }
@@ -105,8 +104,8 @@ final class StoreIdentity {
   }
 
   /** The evidence comes again and again, so it can wait for the store's origin to be known. */
-  void onEvidence(Facts facts, NodeId staleDisks, KnownStore other) {
-    if (isWrong || !isSecondStore(facts.self(), facts.store(), staleDisks, other)) {
+  void onEvidence(Facts facts, NodeId peer, KnownStore other) {
+    if (isWrong || !isSecondStore(facts.self(), facts.store(), peer, other)) {
       return;
     } else if (hasBegunEmpty()) {
       isWrong = true;

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.ring;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.NodeKind;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.base.ScratchSpace;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +126,7 @@ public final class LocalNode {
     RingSettings settings = RingSettings.read(system.settings().config(), self, hasNetwork(system));
     return self.temporaryFounder().isPresent()
         || (!new RingFile(ReplicaHost.get(system)).exists()
-            && settings.rule().allowsAt(Instant.now())
+            && !settings.rule().isByCommand()
             && settings.nodes().contains(self.node()));
   }
 
@@ -163,6 +163,7 @@ public final class LocalNode {
 
   private static Joined runTemporary(
       ActorSystem<?> system, ReplicaHost host, NodeId self, String why) {
+    refuseIfMeantToLast(system.settings().config(), why);
     Joined joined = new Joined(self, Role.HOLDER, Optional.of(self));
     // Refuses wrong settings now, and not only when a test node has joined.
     RingSettings.read(system.settings().config(), joined, hasNetwork(system));
@@ -175,6 +176,25 @@ public final class LocalNode {
         RingSettings.KEY);
     host.run(self, temporary);
     return joined;
+  }
+
+  /** A test may load the application's configuration, which has the directory for a laptop. */
+  private static void refuseIfMeantToLast(Config config, String why) {
+    String directory = config.getString("troupe.data-dir");
+    NodeKind kind = NodeKind.of(config);
+    String loss =
+        "this node has %s and no troupe.node-id, so it would keep its events only until it stops"
+            .formatted(why);
+    boolean isOfTest = TestNode.hasTestKit(config) && !Path.of(directory).isAbsolute();
+    if (!directory.equals(DEFAULT_DIRECTORY) && !isOfTest) {
+      throw new TroupeConfigurationException(
+          "troupe.data-dir = \"%s\" is set, but %s. To keep them, set troupe.node-id. If they need not last, set troupe.data-dir = %s, which is the default"
+              .formatted(directory, loss, DEFAULT_DIRECTORY));
+    } else if (kind.isServer()) {
+      throw new TroupeConfigurationException(
+          "%s, but %s. Set troupe.node-id and troupe.data-dir"
+              .formatted(kind.whyServer(), loss.replace("this node", "it")));
+    }
   }
 
   private static Joined runByAddress(ActorSystem<?> system, ReplicaHost host, NodeId self) {

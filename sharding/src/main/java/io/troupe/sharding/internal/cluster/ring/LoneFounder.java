@@ -4,7 +4,6 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.ring.Finding;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,20 +15,6 @@ import java.util.function.Predicate;
  */
 final class LoneFounder {
   private LoneFounder() {}
-
-  /** Returns a problem if the store has outgrown this node, which could found it again alone. */
-  static Optional<Finding> mayFoundAgain(
-      NodeId self, RingSettings settings, RingState state, Instant now) {
-    return settings.nodes().equals(List.of(self))
-            && settings.rule().allowsAt(now)
-            && RingRecords.nodes(state.getMembersList()).stream().anyMatch(it -> !it.equals(self))
-        ? Optional.of(
-            FindingCode.FOUNDER_MAY_FOUND.of(
-                "the store has outgrown its only founder %s, which may found a second store if it loses its disk"
-                    .formatted(self),
-                "restart that node with " + FoundingRule.BY_COMMAND))
-        : Optional.empty();
-  }
 
   /**
    * Returns the line for health and the log.

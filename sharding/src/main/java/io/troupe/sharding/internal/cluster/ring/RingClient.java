@@ -23,7 +23,6 @@ import io.troupe.sharding.internal.proto.ring.Scrubbed;
 import io.troupe.sharding.internal.proto.ring.SetReplicas;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -93,16 +92,13 @@ public final class RingClient {
 
   /**
    * An empty node that waits for a command does not help to begin the group: a store whose volumes
-   * return would then have two logs. A sole founder that may not found would elect itself.
+   * return would then have two logs.
    */
   private LocalReplica.Past pastOf(RingState known) {
-    FoundingRule rule = settings.rule();
     if (known.hasFounding()) {
       return known.hasTable() ? LocalReplica.Past.MOVED : LocalReplica.Past.NONE;
     }
-    return rule.isByCommand() || (settings.nodes().size() == 1 && !rule.allowsAt(now()))
-        ? LocalReplica.Past.BEGUN
-        : LocalReplica.Past.NONE;
+    return settings.rule().isByCommand() ? LocalReplica.Past.BEGUN : LocalReplica.Past.NONE;
   }
 
   /** Lets this founding node help to begin the ring group from now on. */
@@ -132,10 +128,6 @@ public final class RingClient {
   /** Asks a peer for its store. The answer is a {@link RingEvent.StoreOfPeer}. */
   public void askForStore(NodeId peer) {
     notes.send(peer, RingCoordinatorActor.QUESTION, "");
-  }
-
-  private Instant now() {
-    return Instant.ofEpochMilli(host.surroundings().currentTimeMillis());
   }
 
   private void onState(RingState state) {
@@ -182,7 +174,6 @@ public final class RingClient {
   /** Returns the problems, for health, of a store that has a sole founder. */
   public List<Finding> problems() {
     return Stream.of(
-            LoneFounder.mayFoundAgain(self.node(), settings, newest, now()).stream(),
             LoneFounder.problem(self.node(), newest, hasLeader, host::isReachable).stream(),
             SecondNode.problem(newest, host::isReachable).stream())
         .flatMap(lines -> lines)

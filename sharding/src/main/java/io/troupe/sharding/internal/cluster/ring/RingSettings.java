@@ -108,7 +108,7 @@ public record RingSettings(
       KeySpace keys = isTemporary ? KeySpace.of(SHARDS_OF_TEMPORARY_NODE) : keys(store);
       return new RingSettings(
           members,
-          isTemporary ? FoundingRule.read(config).withoutCommand() : FoundingRule.read(config),
+          isTemporary ? FoundingRule.AUTOMATIC : FoundingRule.read(config),
           keys,
           isTemporary ? 1 : store.number("replicas", 1, RingRecords.MAX_REPLICAS),
           store.number("weight", 1),

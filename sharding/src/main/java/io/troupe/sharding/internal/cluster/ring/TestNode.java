@@ -35,8 +35,11 @@ final class TestNode {
     return hasRandomPort(config)
         && config.getList(RingSettings.SEED_NODES).isEmpty()
         && RingSettings.namedFounders(config).isEmpty()
-        && (config.hasPath("pekko.test.single-expect-default")
-            || LOOPBACK.contains(config.getString(CANONICAL + "hostname")));
+        && (hasTestKit(config) || LOOPBACK.contains(config.getString(CANONICAL + "hostname")));
+  }
+
+  static boolean hasTestKit(Config config) {
+    return config.hasPath("pekko.test.single-expect-default");
   }
 
   static boolean hasRandomPort(Config config) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ring.Finding;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -59,8 +58,8 @@ class DoctorChecksTest {
   }
 
   @Test
-  void data_in_memory_on_the_network_or_in_a_container_is_named_with_its_file_system() {
-    for (String type : List.of("tmpfs", "ramfs", "nfs", "nfs4", "cifs", "smb3", "overlay")) {
+  void data_on_the_network_is_named_with_its_file_system() {
+    for (String type : List.of("nfs", "nfs4", "cifs", "smb3")) {
       assertThat(check(it -> it.fileSystem = type).findings())
           .singleElement()
           .asString()
@@ -135,7 +134,6 @@ class DoctorChecksTest {
     SettingChecks.run(
         config("pekko.coordinated-shutdown.exit-jvm = on\n" + settings),
         Optional.of(host),
-        Instant.parse("2030-01-31T12:00:00Z"),
         results);
     return results.findings().stream().map(Finding::code).toList();
   }
@@ -154,21 +152,6 @@ class DoctorChecksTest {
     assertThat(codes("127.0.0.1", clear)).isEmpty();
   }
 
-  @Test
-  void each_setting_that_forbids_a_second_founding_counts() {
-    for (String open : List.of("", "troupe.sharding.may-found-until = \"2031-01-01T00:00:00Z\"")) {
-      assertThat(codes("127.0.0.1", open)).containsExactly("founder-may-found");
-    }
-    for (String closed :
-        List.of(
-            "troupe.sharding.bootstrap = command",
-            "troupe.sharding.may-found = off",
-            "troupe.sharding.may-found-until = \"2030-01-01T00:00:00Z\"",
-            "troupe.raft.begin-groups = off")) {
-      assertThat(codes("127.0.0.1", closed)).as(closed).isEmpty();
-    }
-  }
-
   private static int meaning(String key, String value) {
     return SettingChecks.shared(config(key + " = " + value)).get(key).meaning();
   }
@@ -181,7 +164,6 @@ class DoctorChecksTest {
           troupe.sharding.down-after; 1m; 60 seconds; 61s
           troupe.sharding.max-object-bytes; 1m; 1048576; 2 MiB
           troupe.sharding.raft.leases; on; true; off
-          troupe.management.doctor.production; on; true; auto
           troupe.sharding.founding-nodes; [a, b]; "b,a"; [a, c]
           troupe.sharding.shards; 7; "7"; 11
           troupe.sharding.replace-lost-disk-after; 1 minute; 60s; off

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.sharding.internal.cluster.ring.FoundingRule;
 import io.troupe.sharding.internal.cluster.ring.RingStates;
 import io.troupe.sharding.internal.proto.ring.BeginAnswer;
@@ -16,45 +15,29 @@ import io.troupe.sharding.internal.proto.ring.RingState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings, the bytes and the picture of the bootstrap. The simulator runs the machine. */
 class BootstrapTest {
   private static final Founding FOUNDING = Founding.newBuilder().setShards(3).build();
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "may-found = on",
-        "may-found = off",
-        "may-found-until = \"2030-01-31T12:00:00Z\"",
-        "await-restore = on"
-      })
-  void a_key_that_contradicts_the_command_is_named(String other) {
-    assertThatThrownBy(() -> rule("bootstrap = command, " + other))
-        .isInstanceOf(TroupeConfigurationException.class)
-        .hasMessageContainingAll(
-            "troupe.sharding." + other.split(" ", 2)[0] + " = ", "remove this key");
-  }
-
   @Test
-  void a_store_begins_by_itself_unless_the_key_says_command() {
-    assertThat(rule("").allowsAt(Instant.now())).isTrue();
-    assertThat(rule("bootstrap = command").allowsAt(Instant.now())).isFalse();
-    assertThatThrownBy(() -> rule("bootstrap = manual"))
+  void a_store_begins_by_itself_only_on_a_laptop_whose_key_does_not_say_command() {
+    assertThat(rule("")).isEqualTo(FoundingRule.AUTOMATIC);
+    assertThat(rule("sharding.bootstrap = command")).isEqualTo(FoundingRule.BY_COMMAND);
+    assertThat(rule("sharding.bootstrap = automatic, data-dir = /var/lib/bank"))
+        .isEqualTo(FoundingRule.BY_COMMAND);
+    assertThatThrownBy(() -> rule("sharding.bootstrap = manual"))
         .hasMessage("troupe.sharding.bootstrap = manual: use automatic or command");
   }
 
   private static FoundingRule rule(String settings) {
     return FoundingRule.read(
-        ConfigFactory.load(ConfigFactory.parseString("troupe.sharding {" + settings + "}")));
+        ConfigFactory.load(ConfigFactory.parseString("troupe {" + settings + "}")));
   }
 
   @Test

@@ -34,11 +34,7 @@ class ForeignNodeFilterTest {
   private long nowNanos;
 
   private ForeignNodeFilter node(long founded, boolean isRestored) {
-    return in(new ForeignNodeFilter(false, List.of(), OPEN, () -> {}), founded, isRestored);
-  }
-
-  private ForeignNodeFilter founderOfRestore() {
-    return new ForeignNodeFilter(true, FOUNDERS, OPEN, () -> {});
+    return in(new ForeignNodeFilter(OPEN, () -> {}), founded, isRestored);
   }
 
   private ForeignNodeFilter in(ForeignNodeFilter node, long founded, boolean isRestored) {
@@ -86,20 +82,9 @@ class ForeignNodeFilterTest {
   }
 
   @Test
-  void a_founder_that_waits_for_a_restore_accepts_only_the_store_of_a_fellow_founder() {
-    ForeignNodeFilter node = founderOfRestore();
-    assertThat(node.refusal(hello("e", "0 true"))).isEmpty();
-    assertThat(node.refusal(hello("d", "10 true"))).isPresent();
-
-    assertThat(node.refusal(hello("b", "10 true"))).isEmpty();
-    assertThat(node.refusal(hello("d", "10 true"))).isEmpty();
-    assertThat(node.problems()).map(Finding::line).isEmpty();
-  }
-
-  @Test
   void a_node_without_a_filter_is_turned_away_only_as_a_clone() {
     ForeignNodeFilter node = node(20, true);
-    assertThat(founderOfRestore().refusal(hello("d", ""))).isEmpty();
+    assertThat(node.refusal(hello("d", ""))).isEmpty();
 
     assertThat(node.refusal(new Visitor(new NodeId("d"), "at-d", 1, "", false, true))).isPresent();
     assertThat(node.problems()).map(Finding::line).singleElement().asString().contains("a clone");
@@ -145,8 +130,6 @@ class ForeignNodeFilterTest {
   void a_node_without_a_store_answers_only_the_nodes_that_it_names(boolean isGuest) {
     ForeignNodeFilter node =
         new ForeignNodeFilter(
-            false,
-            List.of(),
             new JoiningNodeFilter.Settings(Set.of("at-seed"), List.of(), isGuest, true, false),
             () -> {});
 
@@ -167,8 +150,7 @@ class ForeignNodeFilterTest {
   void a_front_end_of_a_replaced_store_is_told_to_restart_and_nothing_of_a_directory() {
     JoiningNodeFilter.Settings guest =
         new JoiningNodeFilter.Settings(Set.of(), List.of(), true, true, false);
-    ForeignNodeFilter node =
-        in(new ForeignNodeFilter(false, List.of(), guest, () -> {}), 10, false);
+    ForeignNodeFilter node = in(new ForeignNodeFilter(guest, () -> {}), 10, false);
 
     node.refusal(hello("a", "20 true"));
 

@@ -41,10 +41,9 @@ class LocalBootstrapTest {
   /** Pekko's first seed node forms a second cluster if the others answer it too late. */
   @ParameterizedTest
   @CsvSource({
-    "troupe.raft.begin-groups = off, true",
-    "troupe.sharding.may-found = off, true",
+    "pekko.management.http.hostname = node-1.example, true",
     "troupe.sharding.bootstrap = command, true",
-    "troupe.sharding.may-found = on, false"
+    "troupe.sharding.bootstrap = automatic, false"
   })
   void an_empty_founder_leaves_its_joining_to_pekko_only_at_a_first_start(
       String setting, boolean isTakenOver, @TempDir Path empty) {
