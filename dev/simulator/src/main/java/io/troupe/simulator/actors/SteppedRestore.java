@@ -85,7 +85,7 @@ final class SteppedRestore implements Destination, Replicas {
       int loads,
       @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
     ShardAccess access = StoreNode.get(at.system()).shards();
-    beginStoreIfAwaited(world, StoreNode.get(at.system()).bootstrap());
+    beginStore(world, at);
     world.await(at.node() + " knows no shards", () -> access.placedNow().isPresent());
     Destination shards = BackupModule.destinationOf(at.system(), access.placedNow().orElseThrow());
     Optional<Path> keys = Optional.of(world.path(BackupFiles.KEYS)).filter(Files::exists);
@@ -107,8 +107,9 @@ final class SteppedRestore implements Destination, Replicas {
     }
   }
 
-  /** Repeats the command as an operator does, until all founders run and have answered. */
-  private static void beginStoreIfAwaited(ActorWorld<?> world, LocalBootstrap bootstrap) {
+  /** Begins the store for a restore, unless it exists. Repeats that, as founders may be away. */
+  static void beginStore(ActorWorld<?> world, NodeProcess at) {
+    LocalBootstrap bootstrap = StoreNode.get(at.system()).bootstrap();
     for (int attempt = 0; attempt < BEGIN_ATTEMPTS && bootstrap.awaitsCommand(); attempt++) {
       world.get(bootstrap.begin(/* isForRestore= */ true));
     }

@@ -97,6 +97,7 @@ class RestoresBesideLogTest extends StoreSteps {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void a_replica_that_follows_or_leads_but_misses_records_takes_a_copy(int node) {
+    SteppedRestore.beginStore(world, process(0));
     world.pass(Duration.ofSeconds(20));
     assertThat(world.store(node).shards().placedNow().orElseThrow().all())
         .extracting(shard -> shard.leader().orElseThrow().equals(world.nodes().get(node)))

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Tag;
@@ -51,10 +52,8 @@ class ServerStartTest {
   @TempDir(factory = TempDirFactory.Standard.class)
   Path directory;
 
-  private final Map<ActorSystem<?>, Group<String, String, String>> groups =
-      new ConcurrentHashMap<>();
-  private final Map<ActorSystem<?>, ReplicatedRegister<String>> registers =
-      new ConcurrentHashMap<>();
+  private final Map<Address, Group<String, String, String>> groups = new ConcurrentHashMap<>();
+  private final Map<Address, ReplicatedRegister<String>> registers = new ConcurrentHashMap<>();
 
   /** Gives the one seat to the first who asks. */
   private static final class Seat implements StateMachine<String, String, String> {
@@ -90,8 +89,9 @@ class ServerStartTest {
           Accounts.init(node);
           Troupe troupe = Troupe.get(node);
           groups.put(
-              node, troupe.start(ReplicatedGroup.of("seat", Seat::new, utf8(), utf8(), utf8())));
-          registers.put(node, troupe.register(RegisterSpec.of("seat", utf8())));
+              node.address(),
+              troupe.start(ReplicatedGroup.of("seat", Seat::new, utf8(), utf8(), utf8())));
+          registers.put(node.address(), troupe.register(RegisterSpec.of("seat", utf8())));
         })
         .startUnready();
   }
@@ -105,9 +105,9 @@ class ServerStartTest {
   }
 
   private void requireNoSeatIsGiven(ActorSystem<?> node) {
-    CompletionStage<Outcome<String>> written = groups.get(node).write("ben");
+    CompletionStage<Outcome<String>> written = groups.get(node.address()).write("ben");
     CompletionStage<RegisterOutcome<String>> set =
-        registers.get(node).compareAndSet("seat", Optional.empty(), Optional.of("ben"));
+        registers.get(node.address()).compareAndSet("seat", Optional.empty(), Optional.of("ben"));
     assertThat(get(written)).isNotInstanceOf(Outcome.Committed.class);
     assertThat(get(set)).isNotInstanceOf(RegisterOutcome.Committed.class);
   }
@@ -115,12 +115,16 @@ class ServerStartTest {
   private void requireSeatOfAnna(ActorSystem<?> node, String buyer) {
     until(
         "the group has the seat",
-        () -> get(groups.get(node).write(buyer)),
+        () -> get(groups.get(node.address()).write(buyer)),
         it ->
             it instanceof Outcome.Committed<String>(String owner, long _) && owner.equals("anna"));
     until(
         "the register has the seat",
-        () -> get(registers.get(node).change("seat", owner -> owner.or(() -> Optional.of(buyer)))),
+        () ->
+            get(
+                registers
+                    .get(node.address())
+                    .change("seat", owner -> owner.or(() -> Optional.of(buyer)))),
         it ->
             it instanceof RegisterOutcome.Committed<String> done
                 && done.after().equals(Optional.of("anna")));
@@ -186,6 +190,7 @@ class ServerStartTest {
   @Tag("full")
   void one_member_with_the_permit_begins_a_group_and_a_register() {
     try (Rig cluster = cluster(List.of("node-1", "node-2", "node-3"), NodeSettings.SERVER)) {
+      cluster.systems().forEach(ServerStartTest::awaitWaiting);
       requireNoSeatIsGiven(cluster.system("node-1"));
 
       get(Troupe.get(cluster.system("node-3")).init());
