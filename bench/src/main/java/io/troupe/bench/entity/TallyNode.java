@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.troupe.bench.driver.ClosedLoop.Done;
+import io.troupe.bench.driver.EmptyStore;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.bench.driver.OfferedLoad;
 import io.troupe.bench.driver.OpenLoop;
@@ -82,7 +83,10 @@ final class TallyNode {
 
   private String answer(String command, String argument) {
     return switch (command) {
-      case "/placed" -> join(admin().status().thenApply(status -> ""));
+      case "/placed" -> {
+        EmptyStore.begin(system);
+        yield "";
+      }
       case "/restore" -> sizeOf(admin().restore(Path.of(argument).toUri(), progress -> {}));
       case "/backup" -> sizeOf(admin().backup(Path.of(argument).toUri(), false, progress -> {}));
       case "/rows" -> {

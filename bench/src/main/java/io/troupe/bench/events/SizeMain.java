@@ -3,6 +3,7 @@ package io.troupe.bench.events;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.bench.driver.ClosedLoop;
+import io.troupe.bench.driver.EmptyStore;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.MeasuredRun;
@@ -126,7 +127,7 @@ final class SizeMain implements ForkedJvm.Program {
       case FLUSH -> after(this::flush);
       case BACK_UP ->
           finish(() -> admin.backup(URI.create(words[1]), /* full= */ true, progress -> {}));
-      case PLACED -> after(() -> admin.status().toCompletableFuture().join());
+      case PLACED -> after(() -> EmptyStore.begin(own.system(0)));
       case RESTORE -> finish(() -> admin.restore(URI.create(words[1]), progress -> {}));
       case COUNT -> number(new StoredEvents(own).countFilled());
       case SAMPLE -> number(new StoredEvents(own).checksumOfSample(entities));

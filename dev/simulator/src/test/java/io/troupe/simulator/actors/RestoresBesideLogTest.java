@@ -227,8 +227,7 @@ class RestoresBesideLogTest extends StoreSteps {
     world.pass(Duration.ofSeconds(15));
     IntStream.range(1, IDS).forEach(id -> append("id" + id, 1, 10));
     world.pass(Duration.ofSeconds(6));
-    assertThat(world.complaints())
-        .allMatch(it -> founders() == 1 && it.contains("outgrown its only founder"));
+    assertThat(world.complaints()).isEmpty();
     for (int node : running()) {
       for (int id = 0; id < IDS; id++) {
         Shard shard = world.shards(node).of("id" + id);

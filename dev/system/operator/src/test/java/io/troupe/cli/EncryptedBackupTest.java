@@ -50,7 +50,7 @@ class EncryptedBackupTest {
     assertThat(jar.run("backup", "list", target, "--key-file", keys).done()).contains("increment");
     assertThat(jar.run("backup", "verify", target, "--key-file", keys).done()).contains("intact");
     try (NotesApplication next =
-        NotesApplication.awaitingRestore(directory.resolve("next"), files, settings)) {
+        NotesApplication.awaitingCommand(directory.resolve("next"), files, settings)) {
       next.run("backup", "restore", target).done();
       assertThat(next.run("entity", "Notes", "anna").done())
           .contains("before the rotation", "after the rotation");
@@ -88,7 +88,7 @@ class EncryptedBackupTest {
     String chain = clear.store().toEpochMilli() + "-2";
     Files.write(target.resolve(chain + "/000000001-0123456789abcdef-0.piece"), new byte[1]);
     try (NotesApplication next =
-        NotesApplication.awaitingRestore(directory.resolve("next"), files, settings)) {
+        NotesApplication.awaitingCommand(directory.resolve("next"), files, settings)) {
       assertThat(next.run("backup", "restore", target.toString()).done())
           .contains("backup " + chain + ".1 has pieces but no manifest", "id " + chain + ".0");
     }

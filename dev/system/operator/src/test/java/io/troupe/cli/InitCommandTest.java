@@ -19,7 +19,7 @@ class InitCommandTest {
     Path files = Files.createDirectory(directory.resolve("files"));
     String target = files.resolve("backups").toString();
     try (NotesApplication node =
-        NotesApplication.awaitingCommand(directory.resolve("old"), files)) {
+        NotesApplication.awaitingCommand(directory.resolve("old"), files, "")) {
       awaitAdvice(node);
       assertThat(node.run("init").done()).contains("the store has begun");
       node.add("anna", "before the disaster");
@@ -28,7 +28,7 @@ class InitCommandTest {
     }
 
     try (NotesApplication node =
-        NotesApplication.awaitingCommand(directory.resolve("new"), files)) {
+        NotesApplication.awaitingCommand(directory.resolve("new"), files, "")) {
       awaitAdvice(node);
       node.run("backup", "restore", files.resolve("misspelt").toString()).failed(1);
       awaitAdvice(node);
@@ -37,7 +37,7 @@ class InitCommandTest {
     }
 
     try (NotesApplication node =
-        NotesApplication.awaitingCommand(directory.resolve("new"), files)) {
+        NotesApplication.awaitingCommand(directory.resolve("new"), files, "")) {
       node.add("anna", "after a restart");
       assertThat(node.run("init").failed(1))
           .contains("has a store already", "nothing is to be done");

@@ -63,19 +63,13 @@ final class NotesApplication implements AutoCloseable {
     return new NotesApplication(describe(data, locations).settings(settings).start());
   }
 
-  /** Starts it with a store that waits for a restore. */
-  static NotesApplication awaitingRestore(Path data, Path locations, String settings) {
+  /** Starts it with a configuration by which only a command begins a store. */
+  static NotesApplication awaitingCommand(Path data, Path locations, String settings) {
     return new NotesApplication(
         describe(data, locations)
             .settings(settings)
             .settings("troupe.sharding.bootstrap = command")
             .startUnready());
-  }
-
-  /** Starts it with a configuration by which only a command begins a store. */
-  static NotesApplication awaitingCommand(Path data, Path locations) {
-    return new NotesApplication(
-        describe(data, locations).settings("troupe.sharding.bootstrap = command").startUnready());
   }
 
   private static Rig.Builder describe(Path data, Path locations) {

@@ -285,7 +285,7 @@ class RealNodeTest {
     assertThat(jar.run("backup", "list", target).done()).contains("full", "1-1.0 has pieces");
     assertThat(jar.run("backup", "verify", target).done()).contains("intact", "1-1.0 has pieces");
     try (NotesApplication next =
-        NotesApplication.awaitingRestore(directory.resolve("next"), files, "")) {
+        NotesApplication.awaitingCommand(directory.resolve("next"), files, "")) {
       next.run("backup", "restore", target, "--before", "2001-01-01 10:00+01:00").failed(1);
       next.run("backup", "restore", target).done();
       assertThat(next.run("entity", "Notes", "anna").done())

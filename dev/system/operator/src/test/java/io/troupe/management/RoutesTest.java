@@ -241,8 +241,8 @@ class RoutesTest {
     try (Rig own = ManagedStores.alone(settings).startUnready()) {
       ManagementClient empty = new ManagementClient(own.system());
       String events = "/troupe/entity/events?type=Saved&id=1";
-      until("the status is known", () -> empty.get("/troupe/status"), it -> it.status() == 200);
-      empty.get(events).assertRefused(503, "wait for a restore");
+      until("the node waits", () -> empty.get(events).body(), body -> body.contains("troupe init"));
+      empty.get(events).assertRefused(503, "troupe backup restore");
 
       JsonNode restore =
           empty.job("/troupe/restore", "{\"source\": \"%s\"}".formatted(target.toUri()));

@@ -36,7 +36,6 @@ class GrownStoreTest {
   void grow() {
     cluster = Rig.of(1, directory).settings("troupe.sharding.shards = 2").build();
     Accounts.deposit(start("node-1", ""), "anna", 100);
-    assertThat(problems("node-1")).noneMatch(it -> it.contains("outgrown"));
     start("node-2", "");
     start("node-3", "");
     untilAsserted(() -> {
@@ -75,21 +74,17 @@ class GrownStoreTest {
 
     cluster.kill("node-1");
     cluster.systems().forEach(Accounts::init);
-    start("node-1", allSeeds() + disk("new") + "troupe { sharding.bootstrap = command }");
+    start("node-1", allSeeds() + disk("new") + "troupe.sharding.bootstrap = command");
     untilAsserted(() ->
         assertThat(problems("node-2"))
             .anyMatch(it -> it.contains("`troupe nodes replace node-1`")));
     Jobs.done(ShardingAdmin.get(cluster.system("node-2")).replace(new NodeId("node-1")));
     assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(101);
-    assertThat(problems("node-1")).noneMatch(it -> it.contains("outgrown"));
   }
 
   @Test
   void a_founder_that_knows_no_other_node_ends_its_second_store_when_they_find_it()
       throws IOException {
-    untilAsserted(() ->
-        assertThat(problems("node-3"))
-            .anyMatch(it -> it.contains("outgrown its only founder node-1")));
     NODES.forEach(cluster::kill);
     ActorSystem<?> founder = start("node-1", disk("empty"));
     assertThat(Accounts.deposit(founder, "anna", 1)).as("like a first start").isEqualTo(1);

@@ -80,7 +80,7 @@ class OldNodesTest {
   }
 
   @Test
-  void a_store_is_restored_twice_beside_seed_nodes_that_serve_the_old_one() {
+  void a_restore_is_refused_beside_seed_nodes_that_serve_the_old_store() {
     found(1);
     growTo(3);
     done(admin("node-1").backup(target, true, progress -> {}));
@@ -89,16 +89,15 @@ class OldNodesTest {
             + cluster.nodes().stream().map(node -> "\"" + cluster.address(node) + "\"").toList()
             + "\n";
 
-    for (String restore : List.of("first", "second")) {
-      cluster.kill("node-1");
-      start("node-1", disk("node-1", restore) + AWAIT + seeds);
-      awaitProblem("node-1", "node-2 at", "is turned away");
-      done(admin("node-1").restore(target, progress -> {}));
+    cluster.kill("node-1");
+    start("node-1", disk("node-1", "new") + AWAIT + seeds);
 
-      assertThat(deposit("node-1")).isEqualTo(101);
-      assertThat(members("node-1")).isEqualTo(1);
-    }
-    awaitProblem("node-2", "cannot join");
+    until(
+        "the node has met the old store",
+        () -> admin("node-1").readiness().reasons().toString(),
+        reasons -> !reasons.contains("has found no store"));
+    assertThat(get(admin("node-1").restore(target, _ -> {})))
+        .isInstanceOf(AdminResult.Refused.class);
     assertThat(Accounts.balance(cluster.system("node-2"), "anna")).isEqualTo(100);
   }
 
