@@ -152,6 +152,7 @@ class RestoreTest {
               .ask(to -> new Deposit(1, to), Duration.ofMinutes(10));
       CompletionStage<List<Long>> resumed =
           offsetsAfter(fresh, offsets.get(2)).take(4).runWith(Sink.seq(), fresh.system("node-1"));
+      beginForRestore(fresh);
       awaitProblem(fresh, "node-1", "serves nothing until a backup is restored");
       assertThat(get(admin(fresh, "node-1").status())).isNotNull();
       assertThat(admin(fresh, "node-1").readiness().isYes()).isFalse();
