@@ -95,7 +95,8 @@ pekko.remote.artery.canonical { hostname = \${host}, port = 25520 }
 pekko.management.http.hostname = \${host}
 pekko.cluster.seed-nodes = ["pekko://bank@$net.1:25520", "pekko://bank@$net.2:25520", "pekko://bank@$net.3:25520"]
 troupe.sharding.founding-nodes = [node-1, node-2, node-3]
-troupe.management { token-file = "$work/token", trust-loopback = off, locations = ["$work/backups"] }
+troupe.private-network = on
+troupe.management { token-file = "$work/token", locations = ["$work/backups"] }
 END
 unset "${!TROUPE_@}"
 export TROUPE_AT=$net.1,$net.2,$net.3 TROUPE_TOKEN_FILE=$work/token

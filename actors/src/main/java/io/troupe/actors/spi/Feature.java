@@ -6,6 +6,9 @@ package io.troupe.actors.spi;
  * Compatibility#OLDEST}. Only levels are stored and sent, so the names of features are free.
  */
 public enum Feature {
+  /** The ring group keeps the key of the audit trail, and backups carry it. */
+  AUDIT_KEY,
+
   /** A node looks for the marker of a scheduled backup in its own directory. */
   BACKUP_MARKERS;
 

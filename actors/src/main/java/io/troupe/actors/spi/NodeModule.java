@@ -1,6 +1,8 @@
 package io.troupe.actors.spi;
 
 import com.typesafe.config.Config;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -18,6 +20,17 @@ public interface NodeModule {
    * @throws io.troupe.actors.TroupeConfigurationException naming the key and the fix
    */
   List<String> check(Config config);
+
+  /**
+   * Checks what only a node needs, before the node writes a file. An ActorSystem that runs no node,
+   * or only a temporary one, is not checked.
+   *
+   * @throws io.troupe.actors.TroupeConfigurationException naming the key and the fix
+   */
+  default void checkNode(Config config) {}
+
+  /** Writes the module's files into the data directory, which is open, before the node runs. */
+  default void prepare(Config config, Path directory) throws IOException {}
 
   /**
    * Returns what the settings leave unprotected, each with its fix, for the one notice at start.

@@ -3,6 +3,7 @@ package io.troupe.cli;
 import io.troupe.cli.client.Program;
 import io.troupe.cli.console.CommandLines;
 import io.troupe.cli.console.HelpSection;
+import io.troupe.cli.data.AuditCommand;
 import io.troupe.cli.data.BackupCommand;
 import io.troupe.cli.data.CallsCommand;
 import io.troupe.cli.data.CopyCommand;
@@ -74,7 +75,11 @@ public final class OperatorCommand implements Program {
               ReplicasCommand.class,
               GroupCommand.class),
           HelpSection.of(
-              "Browse data", EntityCommand.class, EntitiesCommand.class, ViewsCommand.class),
+              "Browse data",
+              EntityCommand.class,
+              EntitiesCommand.class,
+              ViewsCommand.class,
+              AuditCommand.class),
           HelpSection.of(
               "Manage the outbox, calls and projections",
               DeliveriesCommand.class,

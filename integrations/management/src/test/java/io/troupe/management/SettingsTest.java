@@ -2,12 +2,12 @@ package io.troupe.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.management.internal.node.ManagementModule;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -46,24 +46,40 @@ class SettingsTest {
       delimiter = ';',
       textBlock =
           """
-          127.0.0.1; false; '';                                             ''
-          127.0.0.1; true;  '';                                             named-tokens-file
-          127.0.0.1; false; token = 0123456789abcdef, trust-loopback = on;  trust-loopback = off
-          127.0.0.1; true;  token = 0123456789abcdef;                       ''
-          0.0.0.0;   false; '';                                             token-file
-          0.0.0.0;   false; token = 0123456789abcdef;                       tls.key-store
+          0.0.0.0;   node-id = a;                                      true
+          0.0.0.0;   node-id = a, management.token = 0123456789abcdef; true
+          0.0.0.0;   node-id = a, private-network = on;                false
+          0.0.0.0;   node-id = a, management.server = off;             false
+          0.0.0.0;   management.server = on;                           false
+          127.0.0.1; node-id = a, data-dir = /var/lib/bank;            false
           """)
-  void the_notice_at_start_has_the_fix_for_an_unprotected_port(
-      String host, boolean isOnNetwork, String settings, String fix) {
+  void a_node_whose_port_is_beyond_loopback_needs_tls_or_a_private_network(
+      String host, String settings, boolean isRefused) {
     Config config =
         ConfigFactory.load(
             ConfigFactory.parseString(
-                "pekko.management.http.hostname = \"%s\", troupe.management { %s }"
+                "pekko.management.http.hostname = \"%s\", troupe { %s }"
                     .formatted(host, settings)));
 
-    assertThat(new ManagementModule().unprotected(config, isOnNetwork))
-        .filteredOn(gap -> !gap.contains("audit trail"))
-        .hasSize(fix.isEmpty() ? 0 : 1)
-        .allMatch(gap -> gap.endsWith("Set troupe.management." + fix));
+    Throwable refusal = catchThrowable(() -> Troupe.check("test", config));
+
+    if (isRefused) {
+      assertThat(refusal)
+          .hasMessageContainingAll("management.tls.key-store", "troupe.private-network = on");
+    } else {
+      assertThat(refusal).isNull();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "troupe.management.trust-loopback, --token-file",
+    "troupe.sharding.audit-key-file, troupe audit digest"
+  })
+  void a_key_that_is_gone_is_refused_with_its_replacement(String key, String replacement) {
+    Config config = ConfigFactory.load(ConfigFactory.parseString(key + " = off"));
+
+    assertThatThrownBy(() -> Troupe.check("test", config))
+        .hasMessageContainingAll(key, "no longer exists", replacement);
   }
 }

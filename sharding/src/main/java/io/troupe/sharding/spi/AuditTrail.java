@@ -1,16 +1,5 @@
 package io.troupe.sharding.spi;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.typesafe.config.Config;
-import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.persistence.internal.settings.Section;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -20,56 +9,52 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
-import org.jspecify.annotations.Nullable;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Logs who has asked for what, and the result, as lines of JSON in printable ASCII. A log cannot be
- * erased, so no line ever has an entity's id: it has a digest, which whoever knows the id can
- * compute. Thread-safe.
+ * erased, so no line ever has an entity's id: it has a digest, which is the HMAC of the id's {@link
+ * AuditHash} under a key that never leaves the nodes and their backups. Thread-safe.
  */
 public final class AuditTrail {
   private static final String LOGGER = "io.troupe.audit";
   private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
-  private static final String KEY_FILE = "audit-key-file";
-  private static final String HMAC = "HmacSHA256";
-  private static final int MAX_KEY_FILE_BYTES = 4096;
-  private static final int DIGEST_BYTES = 8;
   private static final int MAX_TEXT_CHARS = 200;
 
   /** Container runtimes cut lines of over 16 KiB. */
   private static final int MAX_ENTITIES_IN_LINE = 250;
 
-  private final @Nullable SecretKeySpec key;
+  private final AuditKeys keys;
   private final Supplier<String> node;
   private final LongSupplier currentMillis;
 
-  public AuditTrail(Config config, Supplier<String> node, LongSupplier currentMillis) {
-    this.key = readKey(config).orElse(null);
+  public AuditTrail(ActorSystem<?> system, Supplier<String> node, LongSupplier currentMillis) {
+    this.keys = AuditKeys.get(system);
     this.node = node;
     this.currentMillis = currentMillis;
   }
 
-  /** Throws a {@link TroupeConfigurationException} if the key of the digests cannot be used. */
-  public static void check(Config config) {
-    readKey(config);
+  /** Returns what the audit trail lacks, with the fix. */
+  public static Optional<String> weakness() {
+    return LOG.isInfoEnabled()
+        ? Optional.empty()
+        : Optional.of("No audit trail is kept. Set the logger " + LOGGER + " to INFO");
   }
 
-  /** Returns what the audit trail lacks, with the fix. */
-  public static Optional<String> weakness(Config config) {
-    if (!LOG.isInfoEnabled()) {
-      return Optional.of("No audit trail is kept. Set the logger " + LOGGER + " to INFO");
+  /**
+   * Returns the digests of some {@link AuditHash}es under each key that this node has, by the value
+   * of the field {@code key} in the lines. The key of new lines comes first. Blocks.
+   */
+  public static Map<String, List<String>> digests(ActorSystem<?> system, List<String> hashes) {
+    Map<String, List<String>> digests = new LinkedHashMap<>();
+    for (AuditKeys.Key key : AuditKeys.get(system).all()) {
+      digests.put(key.owner(), hashes.stream().map(key::digest).toList());
     }
-    return readKey(config).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            "Whoever reads the audit trail can check guessed ids against its digests. Set"
-                + " troupe.sharding."
-                + KEY_FILE);
+    return digests;
   }
 
   /** Writes one line, or one for each 250 entities of the order. */
@@ -86,34 +71,22 @@ public final class AuditTrail {
     fields.put("result", result);
     requester.job().ifPresent(id -> fields.put("job", id));
     Map<String, String> details = new TreeMap<>(order.details());
-    order.privateDetails().forEach((name, value) -> details.put(name, digest(value)));
+    List<String> digests = List.of();
+    if (!order.privateDetails().isEmpty() || !order.persistenceIds().isEmpty()) {
+      AuditKeys.Key key = keys.current();
+      UnaryOperator<String> digest = text -> key.digest(AuditHash.of(text));
+      fields.put("key", key.owner());
+      order.privateDetails().forEach((name, value) -> details.put(name, digest.apply(value)));
+      digests = order.persistenceIds().stream().map(digest).toList();
+    }
     String start = "{" + members(fields) + ",\"details\":{" + members(details) + "},\"entities\":[";
-    List<String> ids = order.persistenceIds();
-    for (int from = 0; from == 0 || from < ids.size(); from += MAX_ENTITIES_IN_LINE) {
-      List<String> part = ids.subList(from, Math.min(ids.size(), from + MAX_ENTITIES_IN_LINE));
+    for (int from = 0; from == 0 || from < digests.size(); from += MAX_ENTITIES_IN_LINE) {
+      List<String> part =
+          digests.subList(from, Math.min(digests.size(), from + MAX_ENTITIES_IN_LINE));
       LOG.info(
           "{}",
-          part.stream()
-              .map(id -> quoted(digest(id)))
-              .collect(Collectors.joining(",", start, "]}")));
+          part.stream().map(AuditTrail::quoted).collect(Collectors.joining(",", start, "]}")));
     }
-  }
-
-  private String digest(String text) {
-    try {
-      return HexFormat.of().formatHex(hash(text.getBytes(UTF_8)), 0, DIGEST_BYTES);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every JDK has SHA-256 and " + HMAC, e);
-    }
-  }
-
-  private byte[] hash(byte[] bytes) throws GeneralSecurityException {
-    if (key == null) {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    }
-    Mac mac = Mac.getInstance(HMAC);
-    mac.init(key);
-    return mac.doFinal(bytes);
   }
 
   private static String members(Map<String, String> fields) {
@@ -134,25 +107,5 @@ public final class AuditTrail {
       }
     }
     return json.append(text.length() > MAX_TEXT_CHARS ? "...\"" : "\"").toString();
-  }
-
-  private static Optional<SecretKeySpec> readKey(Config config) {
-    Section section =
-        Section.ofSecrets(config, "troupe.sharding", TroupeConfigurationException::new);
-    return section.file(KEY_FILE).map(file -> readKey(section, file));
-  }
-
-  private static SecretKeySpec readKey(Section section, Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      String text = SavedText.ofAscii(in.readNBytes(MAX_KEY_FILE_BYTES)).strip();
-      section.require(
-          text.matches("[!-~]{32,1024}"),
-          KEY_FILE,
-          "a key has 32 to 1024 ASCII characters and no blanks: make one with `openssl rand -hex"
-              + " 32`");
-      return new SecretKeySpec(text.getBytes(UTF_8), HMAC);
-    } catch (IOException e) {
-      throw section.invalid(KEY_FILE, "name a file that this process can read");
-    }
   }
 }

@@ -44,13 +44,6 @@ public final class Checkup {
   }
 
   /**
-   * The management port of a node.
-   *
-   * @param gap what it leaves unprotected, such as "listens on … without TLS"
-   */
-  public record ManagementPort(boolean isOnNetwork, Optional<String> gap) {}
-
-  /**
    * The verdict on a cluster.
    *
    * @param unchecked the checks that could not look, each under the code that it would report
@@ -71,24 +64,21 @@ public final class Checkup {
     return codes;
   }
 
-  /** Examines this node, whose store must run. Blocks. */
-  public static Answer examine(ActorSystem<?> system, ManagementPort management) {
+  /**
+   * Examines this node, whose store must run. Blocks.
+   *
+   * @param isManagedOnNetwork whether the management port listens beyond loopback
+   */
+  public static Answer examine(ActorSystem<?> system, boolean isManagedOnNetwork) {
     Config config = system.settings().config();
     Optional<String> host = system.address().getHost();
     Results results = new Results();
     long storedBytes = StoreNode.get(system).health().storedBytes();
     MachineChecks.run(Machine.read(ReplicaHost.get(system).directory(""), storedBytes), results);
-    SettingChecks.run(config, host, results);
-    management
-        .gap()
-        .map(gap ->
-            FindingCode.MANAGEMENT_UNPROTECTED.of(
-                "the management port " + gap,
-                "set `troupe.management.token-file` and `troupe.management.tls.key-store`"))
-        .ifPresent(results.findings()::add);
+    SettingChecks.run(config, results);
     return new Answer(
         new Examination(
-            management.isOnNetwork() || NodeKind.of(config).isServer(),
+            NodeKind.of(config).isServer(),
             !config.getString("troupe.sharding.backup.target").isEmpty(),
             results.findings().stream().map(Examination.Line::of).toList(),
             results.unchecked().stream().map(Examination.Line::of).toList(),

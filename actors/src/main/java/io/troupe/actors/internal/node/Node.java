@@ -147,6 +147,7 @@ public final class Node implements ReplicaHost, Extension {
     TroupeSettings settings = TroupeSettings.from(config, new Address("pekko", systemName), loader);
     if (settings.nodeId().isPresent()) {
       settings.dataDir().require();
+      settings.checkNode();
     }
   }
 
@@ -157,11 +158,18 @@ public final class Node implements ReplicaHost, Extension {
 
   @Override
   public void run(NodeId self, Path dataDir) {
+    settings.checkNode();
+    startNode(self, dataDir, /* isGuest= */ false);
+  }
+
+  @Override
+  public void runTemporary(NodeId self, Path dataDir) {
     startNode(self, dataDir, /* isGuest= */ false);
   }
 
   @Override
   public void runAsGuest(NodeId self, Path dataDir) {
+    settings.checkNode();
     startNode(self, dataDir, /* isGuest= */ true);
   }
 

@@ -24,6 +24,7 @@ import io.troupe.actors.internal.transport.direct.TlsCheck;
 import io.troupe.actors.internal.transport.history.StaleDiskDetector;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.NodeKind;
+import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.DataDirectory;
@@ -144,6 +145,9 @@ final class NodeStart {
       }
       beginPermit = BeginPermit.open(directory, !hasRun, settings.waitsForCommand());
       level.store(Compatibility.OLDEST);
+      for (NodeModule module : settings.modules()) {
+        module.prepare(settings.config(), directory.path());
+      }
       incarnation = nextIncarnation(directory);
       staleDisks = openStaleDiskDetector(self, directory, incarnation);
       leaseFile =

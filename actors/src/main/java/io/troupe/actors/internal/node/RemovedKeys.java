@@ -22,7 +22,15 @@ final class RemovedKeys {
           entry("troupe.raft.begin-groups", BY_COMMAND),
           entry("troupe.sharding.await-restore", BY_COMMAND),
           entry("troupe.sharding.may-found", BY_COMMAND),
-          entry("troupe.sharding.may-found-until", BY_COMMAND));
+          entry("troupe.sharding.may-found-until", BY_COMMAND),
+          entry(
+              "troupe.management.trust-loopback",
+              "Only a laptop without tokens trusts loopback. Give local callers a token, as with"
+                  + " `troupe jobs --token-file FILE`"),
+          entry(
+              "troupe.sharding.audit-key-file",
+              "The store draws the key of the audit trail. Keep the file to search earlier lines;"
+                  + " `troupe audit digest TYPE ID` finds new lines"));
 
   private RemovedKeys() {}
 

@@ -22,11 +22,6 @@ final class SecurityNotice {
       Config config, Optional<String> host, List<NodeModule> modules, Optional<String> fileModes) {
     boolean isOnNetwork = NodePorts.areOnNetwork(config, host);
     Set<String> gaps = new LinkedHashSet<>();
-    if (isOnNetwork) {
-      NodePorts.missingProtection(config)
-          .map(fix -> "Whoever reaches the ports between the nodes can act as a node. Set " + fix)
-          .ifPresent(gaps::add);
-    }
     modules.forEach(module -> gaps.addAll(module.unprotected(config, isOnNetwork)));
     fileModes.ifPresent(gaps::add);
     return gaps.isEmpty()

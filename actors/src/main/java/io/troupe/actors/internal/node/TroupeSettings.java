@@ -14,6 +14,7 @@ import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.NodeKind;
 import io.troupe.actors.spi.NodeModule;
+import io.troupe.actors.spi.NodePorts;
 import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.GroupId;
@@ -75,6 +76,7 @@ record TroupeSettings(
   private static TroupeSettings read(Config system, Address self, List<NodeModule> modules) {
     Section troupe = section(system, "troupe");
     String nodeId = troupe.text("node-id");
+    troupe.flag("private-network");
     return new TroupeSettings(
         system,
         nodeId.isEmpty()
@@ -134,6 +136,12 @@ record TroupeSettings(
         "this release runs at no level below %d; remove the key, or set it to %<d"
             .formatted(Compatibility.OLDEST));
     return Math.min(level, Compatibility.NEWEST);
+  }
+
+  /** Checks what only an ActorSystem needs that runs a node. */
+  void checkNode() {
+    NodePorts.requireProtection(config);
+    modules.forEach(module -> module.checkNode(config));
   }
 
   /** Checks what is configured for single groups, synods and registers before any file is made. */

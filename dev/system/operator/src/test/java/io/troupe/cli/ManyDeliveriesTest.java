@@ -124,7 +124,7 @@ class ManyDeliveriesTest {
             .settings(
                 """
                 pekko.management.http.port = %d
-                troupe.management { token = %s, trust-loopback = off }
+                troupe.management { token = %s }
                 """
                     .formatted(port, TOKEN))
             .onStart(system -> Relay.start(system, "Relay"))

@@ -77,7 +77,7 @@ final class NotesApplication implements AutoCloseable {
         .settings(
             """
             troupe.sharding { shards = 2, replicas = 1 }
-            troupe.management { token = %s, trust-loopback = off, locations = ["%s"] }
+            troupe.management { token = %s, locations = ["%s"] }
             """
                 .formatted(TOKEN, locations))
         .onStart(NotesApplication::init);

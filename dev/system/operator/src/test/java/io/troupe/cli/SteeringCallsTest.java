@@ -229,7 +229,7 @@ class SteeringCallsTest {
                 """
                 troupe.sharding { shards = 2, entities.overdue-after = 1s }
                 pekko.management.http.port = %d
-                troupe.management { token = %s, trust-loopback = off, locations = ["%s"] }
+                troupe.management { token = %s, locations = ["%s"] }
                 """
                     .formatted(port, TOKEN, directory.toUri()))
             .settings(settings)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node with one token, on loopback. The digests are from {@code printf %s ID | sha256sum}. */
+/** A node with one token, on loopback. */
 @Tag("ci")
 class AuditTrailTest {
   private static final String NODE = "audited";
@@ -29,13 +29,9 @@ class AuditTrailTest {
   static void start(@TempDir Path directory) {
     cluster =
         ManagedStores.alone(
-                settings(NODE, directory)
-                    + "troupe.management.trust-loopback = on\n"
-                    + "troupe.sharding.founding-nodes = ["
-                    + NODE
-                    + "]")
+                settings(NODE, directory) + "troupe.sharding.founding-nodes = [" + NODE + "]")
             .start();
-    node = new ManagementClient(cluster.system());
+    node = new ManagementClient(cluster.system(), BEARER);
   }
 
   @AfterAll
@@ -48,23 +44,23 @@ class AuditTrailTest {
   void the_digest_of_an_erased_id_finds_who_read_and_erased_it_and_no_line_has_the_id() {
     Notes.add(node, "Patient|rosalind", "a diagnosis");
 
-    node.get("/troupe/entity/events?type=Patient&id=rosalind", BEARER);
-    node.get("/troupe/entity/state?persistence-id=Patient%7Crosalind&rosalind=" + TOKEN, BEARER);
+    node.get("/troupe/entity/events?type=Patient&id=rosalind");
+    node.get("/troupe/entity/state?persistence-id=Patient%7Crosalind&rosalind=" + TOKEN);
     node.get("/troupe/entity?type=Patient%7Crosalind");
     node.post(
         "/troupe/export",
         "{\"target\": \"/rosalind.jsonl\", \"type\": \"Patient\", \"id\": \"rosalind\"}");
     JsonNode job = node.job("/troupe/erase", "{\"type\": \"Patient\", \"id\": \"rosalind\"}");
 
-    assertThat(Logged.audit(NODE, "[\"2e980262b72cd8a9\"]"))
+    assertThat(Logged.audit(NODE, "[\"" + Logged.digest(node.system(), "Patient|rosalind") + "\"]"))
         .map(Logged::gist)
         .containsExactlyInAnyOrder(
             "token 127.0.0.1 GET /troupe/entity/events done",
             "token 127.0.0.1 GET /troupe/entity/state refused",
-            "loopback 127.0.0.1 POST /troupe/export denied",
-            "loopback 127.0.0.1 erase begun",
-            "loopback 127.0.0.1 POST /troupe/erase accepted",
-            "loopback 127.0.0.1 erase done");
+            "token 127.0.0.1 POST /troupe/export denied",
+            "token 127.0.0.1 erase begun",
+            "token 127.0.0.1 POST /troupe/erase accepted",
+            "token 127.0.0.1 erase done");
     assertThat(Logged.audit(NODE, "\"job\":" + job.get("id"))).hasSize(3);
     assertThat(String.join("\n", Logged.audit(NODE)))
         .doesNotContain("rosalind", "diagnosis", TOKEN);
@@ -80,11 +76,22 @@ class AuditTrailTest {
                 node.port(),
                 "GET",
                 "/troupe/entity/events?type=Patient&id=real&id=decoy",
-                "{\"id\": \"decoy\"}")
+                "{\"id\": \"decoy\"}",
+                BEARER)
             .body();
 
     assertThat(answer).contains("its note");
-    assertThat(Logged.audit(NODE, "7124b0f7f1bac989")).hasSize(1);
+    assertThat(Logged.audit(NODE, "/events", Logged.digest(node.system(), "Patient|real")))
+        .hasSize(1);
+  }
+
+  /** The digest is from {@code printf %s 'Patient|real' | sha256sum}. */
+  @Test
+  void the_hash_of_a_guessed_id_finds_no_line() {
+    node.get("/troupe/entity?type=Patient&id=real");
+
+    assertThat(Logged.audit(NODE, "GET /troupe/entity\"")).isNotEmpty();
+    assertThat(Logged.audit(NODE, "7124b0f7f1bac989")).isEmpty();
   }
 
   @Test
@@ -117,9 +124,7 @@ class AuditTrailTest {
 
   @Test
   void wrong_tokens_are_summed_up_and_none_is_lost_when_the_node_stops(@TempDir Path directory) {
-    try (PlainApplication own =
-        new PlainApplication(
-            settings("flooded", directory) + "troupe.management.trust-loopback = off")) {
+    try (PlainApplication own = new PlainApplication(settings("flooded", directory))) {
       ManagementClient flooded = new ManagementClient(own.system());
       for (int i = 0; i < 68; i++) {
         flooded
@@ -141,14 +146,6 @@ class AuditTrailTest {
         .noneMatch(line -> line.contains("a-guess"))
         .map(Logged::gist)
         .containsOnly("unknown 127.0.0.1 GET /troupe/entity denied");
-  }
-
-  @Test
-  void one_notice_at_start_says_that_loopback_needs_no_token_and_that_digests_have_no_key() {
-    assertThat(Logged.warnings())
-        .anySatisfy(notice ->
-            assertThat(notice)
-                .contains("without a token", "trust-loopback = off", "audit-key-file"));
   }
 
   private static void backUp(Path target) {

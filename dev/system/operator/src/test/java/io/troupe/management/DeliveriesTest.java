@@ -27,7 +27,7 @@ class DeliveriesTest {
   private static final String SETTINGS =
       """
       troupe.sharding.entities.overdue-after = 1s
-      troupe.management { token = %s, trust-loopback = off }
+      troupe.management { token = %s }
       """
           .formatted(TOKEN);
 
@@ -59,7 +59,9 @@ class DeliveriesTest {
         .doesNotContain("secret", "|ben");
     assertThat(node.get("/troupe/ready").status()).isEqualTo(200);
     assertThat(stuck).hasSize(1);
-    assertThat(Logged.audit("node-1", "GET /troupe/deliveries", "4bf62349808d7068"))
+    assertThat(
+            Logged.audit(
+                "node-1", "GET /troupe/deliveries", Logged.digest(node.system(), "Relay|secret")))
         .as("the audit trail has the digest of Relay|secret")
         .isNotEmpty();
     assertThat(stuck.at("/0/number").isTextual()).as("JavaScript cannot round it").isTrue();

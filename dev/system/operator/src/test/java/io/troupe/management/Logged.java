@@ -5,6 +5,8 @@ import ch.qos.logback.core.AppenderBase;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.sharding.spi.AuditHash;
+import io.troupe.sharding.spi.AuditTrail;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * Keeps the warnings and the audit lines of all nodes in this JVM. Logback's settings name it, so
@@ -37,6 +40,15 @@ public final class Logged extends AppenderBase<ILoggingEvent> {
         .filter(line -> line.contains("\"node\":\"" + node + "\",\"who\""))
         .filter(line -> Stream.of(texts).allMatch(line::contains))
         .toList();
+  }
+
+  /** Returns the digest by which a node's new lines name a persistence id. */
+  public static String digest(ActorSystem<?> node, String persistenceId) {
+    return AuditTrail.digests(node, List.of(AuditHash.of(persistenceId)))
+        .values()
+        .iterator()
+        .next()
+        .getFirst();
   }
 
   /** Returns who, from where, what, and the result. */

@@ -17,6 +17,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -29,6 +30,7 @@ final class ManagementClient {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   private final ActorSystem<?> system;
+  private final List<String> always;
 
   record Answer(int status, String body, HttpHeaders headers) {
     JsonNode json() {
@@ -46,8 +48,12 @@ final class ManagementClient {
     }
   }
 
-  ManagementClient(ActorSystem<?> system) {
+  /**
+   * @param always the names and values of headers that each request has
+   */
+  ManagementClient(ActorSystem<?> system, String... always) {
     this.system = system;
+    this.always = List.of(always);
   }
 
   ActorSystem<?> system() {
@@ -64,11 +70,15 @@ final class ManagementClient {
   }
 
   Answer get(String path, String... headers) {
-    return send(port(), "GET", path, "", headers);
+    return send(port(), "GET", path, "", withAlways(headers));
   }
 
   Answer post(String path, String json) {
-    return send(port(), "POST", path, json, "Content-Type", "application/json");
+    return send(port(), "POST", path, json, withAlways("Content-Type", "application/json"));
+  }
+
+  private String[] withAlways(String... headers) {
+    return Stream.concat(always.stream(), Stream.of(headers)).toArray(String[]::new);
   }
 
   /** Starts a job, and returns it when it has ended. */

@@ -22,7 +22,16 @@ final class PlainApplication implements AutoCloseable {
   }
 
   PlainApplication(Config settings) {
-    this.kit = ActorTestKit.create("managed", ConfigFactory.load(settings.withFallback(DEFAULTS)));
+    this(ActorTestKit.create("managed", ConfigFactory.load(settings.withFallback(DEFAULTS))));
+  }
+
+  private PlainApplication(ActorTestKit kit) {
+    this.kit = kit;
+  }
+
+  static PlainApplication overSystemProperties(String settings) {
+    Config config = ConfigFactory.parseString(settings).withFallback(ConfigFactory.load(DEFAULTS));
+    return new PlainApplication(ActorTestKit.create("managed", config));
   }
 
   ActorSystem<?> system() {

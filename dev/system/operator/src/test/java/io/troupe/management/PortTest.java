@@ -115,7 +115,7 @@ public class PortTest {
     String token = "0123456789abcdef";
     String settings =
         """
-        troupe.management { trust-loopback = off, token = "%s" }
+        troupe.management { token = "%s" }
         pekko.management.http.route-providers-read-only = true
         """;
     try (PlainApplication application =

@@ -41,11 +41,10 @@ class RolesTest {
   @BeforeAll
   static void start(@TempDir Path directory) throws IOException {
     tokens = Files.writeString(directory.resolve("tokens"), "");
-    Files.writeString(directory.resolve("key"), "0123456789abcdef0123456789abcdef\n");
     String settings =
         """
         troupe { node-id = %1$s, data-dir = "%2$s/data" }
-        troupe.sharding { founding-nodes = [%1$s], audit-key-file = "%2$s/key" }
+        troupe.sharding.founding-nodes = [%1$s]
         troupe.management.named-tokens-file = "%2$s/tokens"
         """;
     cluster = ManagedStores.alone(settings.formatted(NODE, directory)).start();
@@ -109,9 +108,8 @@ class RolesTest {
     }
   }
 
-  /** The digest is from {@code printf %s 'Account|anna' | openssl dgst -sha256 -hmac KEY}. */
   @Test
-  void an_application_names_its_user_and_the_digests_have_the_key() {
+  void an_application_names_its_user() {
     ShardingAdmin admin = ShardingAdmin.get(node.system());
 
     admin
@@ -120,7 +118,7 @@ class RolesTest {
         .join();
     admin.dropDelivery("Account", "anna", 1).toCompletableFuture().join();
 
-    assertThat(Logged.audit(NODE, "c6b23013bf7ada05", "refused"))
+    assertThat(Logged.audit(NODE, Logged.digest(node.system(), "Account|anna"), "refused"))
         .map(line -> Logged.json(line).get("who").asText())
         .containsExactly("application:clerk-7", "application");
   }

@@ -42,7 +42,7 @@ class TlsTest {
     }
     String settings =
         """
-        troupe.management { server = on, trust-loopback = off }
+        troupe.management { server = on }
         troupe.management.tls {
           key-store = "%1$s/node.p12", key-store-password = %2$s
           trust-store = "%1$s/trusted.p12", trust-store-password = %2$s

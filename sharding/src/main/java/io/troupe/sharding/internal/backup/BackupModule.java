@@ -40,7 +40,8 @@ public final class BackupModule implements NodeModule {
             () -> store.ring().placement().orElseThrow(),
             node -> host.self().equals(Optional.of(node)) || host.isReachable(node),
             Steps.of(system));
-    return new ClusterShards(shards, replicas, store.shards().maxObjectBytes());
+    return new ClusterShards(
+        shards, replicas, store.ring().client(), store.shards().maxObjectBytes());
   }
 
   /** Opens a target with the keys of a configuration. Blocks. The caller closes the target. */

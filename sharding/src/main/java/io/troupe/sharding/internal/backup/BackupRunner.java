@@ -28,9 +28,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * Runs backups under the cluster's lock: chooses between a full one and an increment, has the
@@ -55,6 +57,7 @@ final class BackupRunner {
   record Setup(
       BackupSettings settings,
       long store,
+      Supplier<ByteString> auditKey,
       Cuts cuts,
       BackupLock lock,
       BackupAge age,
@@ -205,6 +208,7 @@ final class BackupRunner {
         new BackupTask.Order(
             target,
             setup.store(),
+            setup.auditKey().get(),
             last.filter(any -> !isFull),
             request.isScheduled() && last.isEmpty()
                 ? BackupTask.Full.UNLESS_EMPTY
@@ -295,6 +299,7 @@ final class BackupRunner {
         new BackupTask.Order(
             target,
             setup.store(),
+            setup.auditKey().get(),
             Optional.of(parent),
             BackupTask.Full.REFUSED,
             /* isScheduled= */ true,

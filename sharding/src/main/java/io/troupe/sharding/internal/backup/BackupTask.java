@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * Takes one cut after the other, until a full backup or an increment is stored. One step runs at a
@@ -67,6 +68,7 @@ final class BackupTask {
   record Order(
       BackupTarget target,
       long store,
+      ByteString auditKey,
       Optional<Manifest> parent,
       Full full,
       boolean isScheduled,
@@ -168,6 +170,7 @@ final class BackupTask {
     Cut cut = from.cut();
     BackupWriter writer =
         BackupWriter.increment(order.target(), order.parent().orElseThrow(), from.random());
+    writer.carryAuditKey(order.auditKey());
     order.listener().beforeCopy(writer, from.bases(), from.bases());
     List<Cut.Pages> pages =
         IntStream.range(0, cut.shards())

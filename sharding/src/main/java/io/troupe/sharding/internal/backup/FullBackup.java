@@ -180,6 +180,7 @@ final class FullBackup {
           after != null
               ? BackupWriter.after(order.target(), after, from.random())
               : BackupWriter.full(order.target(), order.store(), from.random());
+      writer.carryAuditKey(order.auditKey());
       this.copy = new PageCopy(from, writer, order.job(), settings.uploadsAtOnce(), steps);
       for (int number = 0; number < cut.shards(); number++) {
         ShardCopy shard = before.get(number);

@@ -90,7 +90,16 @@ public final class NodeBackups {
     BackupRunner runner =
         new BackupRunner(
             new BackupRunner.Setup(
-                settings, store, cuts, lock, age, directory, host.surroundings(), ids, steps));
+                settings,
+                store,
+                () -> ring.newestState().getAuditKey(),
+                cuts,
+                lock,
+                age,
+                directory,
+                host.surroundings(),
+                ids,
+                steps));
     if (isScheduled()) {
       Schedule regular = new Schedule(settings, ring, lock, age, runner, steps);
       regular.start();

@@ -97,8 +97,6 @@ public enum FindingCode {
   NO_EXIT_JVM(WARNING),
   SERIAL_COLLECTOR(WARNING),
   TOO_MANY_CORES(WARNING),
-  NODE_PORTS_UNPROTECTED(WARNING),
-  MANAGEMENT_UNPROTECTED(WARNING),
   SETTINGS_DIFFER(WARNING),
 
   /** A check that has thrown, or a trouble that has no code of its own. */

@@ -63,7 +63,6 @@ public final class StoreModule implements NodeModule {
     List<String> warnings = new ArrayList<>(RingCheck.run(config, isStoreUsed));
     StoreSettings.read(config);
     ScratchSpace.read(config);
-    AuditTrail.check(config);
     ViewSettings.read(config);
     LeaseTimes.check(config);
     StoreSettings.downAfter(config);
@@ -94,7 +93,7 @@ public final class StoreModule implements NodeModule {
 
   @Override
   public List<String> unprotected(Config config, boolean isOnNetwork) {
-    return isOnNetwork ? AuditTrail.weakness(config).stream().toList() : List.of();
+    return isOnNetwork ? AuditTrail.weakness().stream().toList() : List.of();
   }
 
   @Override

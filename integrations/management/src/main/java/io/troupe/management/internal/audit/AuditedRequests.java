@@ -49,7 +49,7 @@ public final class AuditedRequests {
     this.timeout = timeout;
     this.trail =
         new AuditTrail(
-            system.settings().config(),
+            system,
             () -> Troupe.get(system).self().map(NodeId::value).orElse(""),
             System::currentTimeMillis);
     this.repeats = new Repeats(this::write, this::afterInterval);

@@ -3,12 +3,14 @@ package io.troupe.management.internal.doctor;
 import io.troupe.management.internal.routes.OpenQuestions;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.internal.routes.Topic;
+import io.troupe.management.internal.security.Exposure;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Json;
 import io.troupe.management.spi.Router;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.spi.Checkup;
 import io.troupe.sharding.spi.NodeNotes;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +56,7 @@ public final class Doctor implements Extension {
   private final DoctorSettings settings;
   private final Executor blocking;
   private final OpenQuestions<Checkup.Answer> questions;
-  private volatile Checkup.ManagementPort port =
-      new Checkup.ManagementPort(false, Optional.empty());
+  private volatile boolean isPortOnNetwork;
   private volatile @Nullable Diagnosis last;
   private @Nullable NodeNotes notes;
   private @Nullable CompletableFuture<Diagnosis> round;
@@ -74,9 +75,9 @@ public final class Doctor implements Extension {
     return ID.apply(system);
   }
 
-  /** Takes the facts of the management port, once a server has it. */
-  public void setPort(Checkup.ManagementPort now) {
-    port = now;
+  /** Takes the address of the management port, once a server has it. */
+  public void setPort(InetSocketAddress address) {
+    isPortOnNetwork = Exposure.isBeyondLoopback(address);
   }
 
   public void addTo(Router router, Store store) {
@@ -127,7 +128,8 @@ public final class Doctor implements Extension {
   /** A disk that hangs takes one thread, and its node counts as silent. */
   private synchronized CompletionStage<Checkup.Answer> examination() {
     if (examination == null || examination.isDone()) {
-      examination = CompletableFuture.supplyAsync(() -> Checkup.examine(system, port), blocking);
+      examination =
+          CompletableFuture.supplyAsync(() -> Checkup.examine(system, isPortOnNetwork), blocking);
     }
     return examination;
   }

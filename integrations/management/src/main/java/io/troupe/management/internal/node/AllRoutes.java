@@ -7,6 +7,7 @@ import io.troupe.management.internal.doctor.Doctor;
 import io.troupe.management.internal.jobs.Jobs;
 import io.troupe.management.internal.metrics.MetricsRoute;
 import io.troupe.management.internal.metrics.NodeMeters;
+import io.troupe.management.internal.routes.AuditRoute;
 import io.troupe.management.internal.routes.CopyRoutes;
 import io.troupe.management.internal.routes.DataReads;
 import io.troupe.management.internal.routes.DataRoutes;
@@ -63,6 +64,7 @@ final class AllRoutes {
     new ProjectionRoutes(system, store).addTo(router);
     new ViewRoutes(system, store, reads).addTo(router);
     new SearchRoutes(system, store, reads, reports).addTo(router);
+    AuditRoute.addTo(router, system, store, reads);
     NodeMeters.start(
         system,
         registry,

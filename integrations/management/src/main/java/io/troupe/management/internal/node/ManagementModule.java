@@ -3,10 +3,11 @@ package io.troupe.management.internal.node;
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.management.internal.doctor.DoctorSettings;
-import io.troupe.management.internal.security.Guard;
-import io.troupe.sharding.spi.AuditTrail;
+import io.troupe.management.internal.security.Exposure;
+import io.troupe.management.internal.security.OwnToken;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Has {@code troupe.management} checked with Troupe's other settings, before a file is written. */
@@ -18,33 +19,21 @@ public final class ManagementModule implements NodeModule {
     return List.of();
   }
 
+  /** A server of the application is checked when it takes the routes: its TLS is known then. */
   @Override
-  public List<String> unprotected(Config config, boolean isOnNetwork) {
+  public void checkNode(Config config) {
     ManagementSettings settings = ManagementSettings.read(config);
-    Guard guard = settings.guard();
-    String host = ManagementSettings.host(config);
-    InetSocketAddress address = new InetSocketAddress(host, 0);
-    boolean isLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
-    if (isLoopback && !isOnNetwork && !guard.hasCredentials()) {
-      return List.of();
+    if (settings.server().orElse(!ManagementSettings.hasOtherRoutes(config))) {
+      Exposure.requireTls(
+          config,
+          new InetSocketAddress(ManagementSettings.host(config), 0),
+          settings.tls().isPresent(),
+          "Set troupe.management.tls.key-store");
     }
-    List<String> gaps = new ArrayList<>();
-    if (isLoopback && guard.trustsLoopback()) {
-      gaps.add(
-          "On a management port on loopback, every program of this machine may read and erase data"
-              + " without a token, and so may the clients of a proxy there. Set "
-              + (guard.hasCredentials()
-                  ? "troupe.management.trust-loopback = off"
-                  : "troupe.management.named-tokens-file"));
-    }
-    String fix = guard.hasCredentials() ? ". Set troupe.management.tls.key-store" : "";
-    // A server of the application gets its warning when it takes the routes: its TLS is known then.
-    if (!isLoopback && settings.server().orElse(!ManagementSettings.hasOtherRoutes(config))) {
-      guard
-          .warningBeyondLoopback(host, settings.tls().isPresent())
-          .ifPresent(why -> gaps.add("Management " + why + fix));
-    }
-    AuditTrail.weakness(config).ifPresent(gaps::add);
-    return List.copyOf(gaps);
+  }
+
+  @Override
+  public void prepare(Config config, Path directory) throws IOException {
+    OwnToken.prepare(directory, ManagementSettings.read(config).guard().needsOwnToken());
   }
 }

@@ -2,6 +2,7 @@ package io.troupe.management.internal.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.management.internal.audit.AuditedRequests;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.internal.security.Endpoints;
@@ -11,7 +12,9 @@ import io.troupe.management.spi.HttpLimits;
 import io.troupe.management.spi.Problem;
 import io.troupe.management.spi.Router;
 import java.net.URLDecoder;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -34,13 +37,18 @@ public final class ManagementNode implements Extension {
   private final ManagementPort port;
 
   private ManagementNode(ActorSystem<?> system) {
-    this.settings = ManagementSettings.read(system.settings().config());
+    this.settings = ManagementSettings.read(system.settings().config(), () -> directoryOf(system));
     this.store = new Store(system);
     this.router = AllRoutes.of(system, store, settings.locations());
     this.requests = new AuditedRequests(system, settings.guard(), limits().requestTimeout());
     ReadinessProbe readiness = new ReadinessProbe(system.settings().config(), store::readiness);
     this.port = new ManagementPort(system, settings, requests, this::answer, readiness);
     port.open();
+  }
+
+  private static Optional<Path> directoryOf(ActorSystem<?> system) {
+    ReplicaHost host = ReplicaHost.get(system);
+    return host.self().map(_ -> host.directory(""));
   }
 
   public static ManagementNode get(ActorSystem<?> system) {

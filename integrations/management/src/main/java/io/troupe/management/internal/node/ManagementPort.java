@@ -1,11 +1,13 @@
 package io.troupe.management.internal.node;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.SurroundingsSetup;
 import io.troupe.actors.spi.TlsPorts;
 import io.troupe.management.internal.audit.AuditedRequests;
 import io.troupe.management.internal.doctor.Doctor;
 import io.troupe.management.internal.security.Endpoints;
+import io.troupe.management.internal.security.Exposure;
 import io.troupe.management.internal.security.Guard;
 import io.troupe.management.internal.security.Tls;
 import io.troupe.management.internal.server.BoundedServer;
@@ -14,7 +16,6 @@ import io.troupe.management.spi.Access;
 import io.troupe.management.spi.HttpLimits;
 import io.troupe.management.spi.Router;
 import io.troupe.persistence.internal.settings.Section;
-import io.troupe.sharding.spi.Checkup;
 import io.troupe.sharding.spi.StorePresence;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -116,10 +117,16 @@ public final class ManagementPort {
    * Frees the port, unless it is this class that has taken the routes. Blocks until then.
    *
    * @param address where Pekko Management listens, if it is started
+   * @throws io.troupe.actors.TroupeConfigurationException if that port lacks TLS
    */
   void onRoutesTaken(InetSocketAddress address, boolean hasTls) {
     if (Thread.currentThread().equals(opener)) {
       return;
+    }
+    if (ReplicaHost.get(system).self().isPresent()
+        || StorePresence.isConfigured(section.config())) {
+      Exposure.requireTls(
+          section.config(), address, hasTls, "Give Pekko Management an HttpsConnectionContext");
     }
     try {
       close().get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -132,26 +139,13 @@ public final class ManagementPort {
         "The application serves Pekko Management's routes itself, so pekko.http.server bounds their"
             + " connections, not troupe.management");
     guard.warning(address, hasTls).ifPresent(why -> LOG.warn("Pekko Management {}", why));
-    tellDoctor(address, hasTls);
+    Doctor.get(system).setPort(address);
     if (tls != null) {
       LOG.warn(
           "troupe.management.tls.key-store is not used, as the application starts Pekko Management."
               + " Give that an HttpsConnectionContext, or set troupe.management.server = on and do"
               + " not start it");
     }
-  }
-
-  private void tellDoctor(InetSocketAddress address, boolean hasTls) {
-    Doctor.get(system).setPort(exposureOf(guard, address, hasTls));
-  }
-
-  static Checkup.ManagementPort exposureOf(Guard guard, InetSocketAddress address, boolean hasTls) {
-    boolean isOnNetwork = address.isUnresolved() || !address.getAddress().isLoopbackAddress();
-    return new Checkup.ManagementPort(
-        isOnNetwork,
-        isOnNetwork
-            ? guard.warningBeyondLoopback(address.getHostString(), hasTls)
-            : Optional.empty());
   }
 
   private synchronized CompletableFuture<Done> close() {
@@ -265,7 +259,7 @@ public final class ManagementPort {
   }
 
   private Optional<Binding> announced(Binding bound, InetSocketAddress configured) {
-    tellDoctor(configured, tls != null);
+    Doctor.get(system).setPort(configured);
     int port = bound.address().getPort();
     String host = configured.getHostString();
     LOG.info(

@@ -7,10 +7,12 @@ import io.troupe.management.internal.security.Locations;
 import io.troupe.management.internal.security.Tls;
 import io.troupe.management.spi.HttpLimits;
 import io.troupe.persistence.internal.settings.Section;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +38,15 @@ record ManagementSettings(
    * @throws TroupeConfigurationException if one is wrong
    */
   static ManagementSettings read(Config config) {
+    return read(config, Optional::empty);
+  }
+
+  /**
+   * Reads them for a node.
+   *
+   * @param directory gives the node's data directory, once the node runs
+   */
+  static ManagementSettings read(Config config, Supplier<Optional<Path>> directory) {
     Section section = Section.ofSecrets(config, PATH, TroupeConfigurationException::new);
     // Pekko's default protects routes that have no guard. Whoever switched it off for Troupe's
     // routes would open those too.
@@ -45,7 +56,7 @@ record ManagementSettings(
         section,
         section.flagOrAuto("server"),
         section.flagOrAuto("read-only").orElse(isPekkoReadOnly),
-        new Guard(section),
+        new Guard(section, directory),
         Tls.read(section),
         new Locations(section),
         new HttpLimits(

@@ -2,6 +2,7 @@ package io.troupe.management.internal.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.actors.spi.NodeKind;
 import io.troupe.management.spi.Problem;
 import io.troupe.persistence.internal.settings.Section;
 import java.util.Base64;
@@ -20,9 +21,10 @@ final class Credentials {
   private final @Nullable Token token;
   private final @Nullable NamedTokens namedTokens;
   private final List<String> clientNames;
-  private final boolean trustsLoopback;
+  private final OwnToken ownToken;
+  private final boolean isServer;
 
-  Credentials(Section section) {
+  Credentials(Section section, OwnToken ownToken) {
     this.token = Token.read(section).orElse(null);
     this.namedTokens = NamedTokens.read(section).orElse(null);
     this.clientNames = section.list("tls.client-names");
@@ -30,19 +32,25 @@ final class Credentials {
         clientNames.isEmpty() || ModuleLayer.boot().findModule("java.naming").isPresent(),
         "tls.client-names",
         "names of clients need the module java.naming; add it to this Java runtime");
-    this.trustsLoopback = section.flagOrAuto("trust-loopback").orElse(!areConfigured());
+    this.ownToken = ownToken;
+    this.isServer = NodeKind.of(section.config()).isServer();
   }
 
-  boolean areConfigured() {
+  /** Returns false for a laptop without credentials, which trusts its own machine. */
+  boolean areNeeded() {
+    return isServer || areConfigured();
+  }
+
+  boolean needOwnToken() {
+    return isServer && !areConfigured();
+  }
+
+  private boolean areConfigured() {
     return hasTokens() || !clientNames.isEmpty();
   }
 
   private boolean hasTokens() {
     return token != null || namedTokens != null;
-  }
-
-  boolean trustsLoopback() {
-    return trustsLoopback;
   }
 
   /** A token comes first, so that a caller who sends one has its name and its role. */
@@ -61,7 +69,10 @@ final class Credentials {
 
   /** Returns the answer to a caller who is no operator. */
   Problem refusal() {
-    if (!areConfigured()) {
+    Optional<String> advice = needOwnToken() ? ownToken.advice() : Optional.empty();
+    if (advice.isPresent()) {
+      return new Problem(401, "Credentials missing or wrong", advice.get());
+    } else if (!areConfigured()) {
       return new Problem(
           403,
           "Closed",
@@ -78,19 +89,18 @@ final class Credentials {
     return new Problem(401, "Credentials missing or wrong", fix);
   }
 
-  /** A proxy on this machine may serve other machines. A wrong token is never made up for. */
+  /** A proxy on this machine may serve other machines. */
   private boolean isTrusted(HttpRequest request, Endpoints endpoints) {
-    return trustsLoopback
+    return !areNeeded()
         && endpoints.isLocal()
-        && !(hasTokens() && request.getHeader("Authorization").isPresent())
         && PROXY_HEADERS.stream().allMatch(name -> request.getHeader(name).isEmpty());
   }
 
   private Optional<Operator> ownerOf(String secret) {
     Optional<Operator> named = namedTokens == null ? Optional.empty() : namedTokens.ownerOf(secret);
-    return named.isEmpty() && token != null && token.matches(secret)
-        ? Optional.of(new Operator("token", Role.CHANGE))
-        : named;
+    boolean isSingle =
+        needOwnToken() ? ownToken.matches(secret) : token != null && token.matches(secret);
+    return named.isEmpty() && isSingle ? Optional.of(new Operator("token", Role.CHANGE)) : named;
   }
 
   /** An application that has given Pekko Management a password uses the token as that. */

@@ -1,21 +1,29 @@
 package io.troupe.management.internal.security;
 
+import io.troupe.actors.spi.NodePorts;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Problem;
 import io.troupe.persistence.internal.settings.Section;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /** Decides whether a request may reach its handler. Thread-safe. */
 public final class Guard {
   private final Origins origins;
   private final Credentials credentials;
+  private final boolean isNetworkPrivate;
 
-  public Guard(Section section) {
+  /**
+   * @param directory gives the node's data directory, once the node runs
+   */
+  public Guard(Section section, Supplier<Optional<Path>> directory) {
     this.origins = new Origins(section);
-    this.credentials = new Credentials(section);
+    this.credentials = new Credentials(section, new OwnToken(directory));
+    this.isNetworkPrivate = NodePorts.isNetworkPrivate(section.config());
   }
 
   /**
@@ -45,7 +53,7 @@ public final class Guard {
       case DATA -> Optional.of(Role.READ);
       case CHANGE, RESERVATION -> Optional.of(Role.CHANGE);
       case APPLICATION ->
-          credentials.areConfigured()
+          credentials.areNeeded()
               ? Optional.of(isRead(request) ? Role.READ : Role.CHANGE)
               : Optional.empty();
     };
@@ -70,32 +78,26 @@ public final class Guard {
                     .formatted(needed.word(), role.word())));
   }
 
-  public boolean hasCredentials() {
-    return credentials.areConfigured();
-  }
-
-  public boolean trustsLoopback() {
-    return credentials.trustsLoopback();
+  /** Returns whether this is a server whose configuration has no credentials. */
+  public boolean needsOwnToken() {
+    return credentials.needOwnToken();
   }
 
   /** Returns what an operator should know of a port beyond loopback; empty if nothing. */
   public Optional<String> warning(InetSocketAddress bound, boolean hasTls) {
-    return bound.getAddress().isLoopbackAddress()
-        ? Optional.empty()
-        : warningBeyondLoopback(bound.getHostString() + ":" + bound.getPort(), hasTls);
-  }
-
-  /** Returns what a port lacks that listens beyond loopback; empty if nothing. */
-  public Optional<String> warningBeyondLoopback(String address, boolean hasTls) {
-    String start = "listens on " + address + ", beyond loopback";
-    if (!credentials.areConfigured()) {
+    if (!Exposure.isBeyondLoopback(bound)) {
+      return Optional.empty();
+    }
+    String start =
+        "listens on %s:%d, beyond loopback".formatted(bound.getHostString(), bound.getPort());
+    if (!credentials.areNeeded()) {
       return Optional.of(
           start
               + ", and has no credentials: it refuses operators' changes and looks into entities,"
               + " and the application's own routes on this port are open to all. Set"
               + " troupe.management.token-file");
     }
-    return hasTls
+    return hasTls || isNetworkPrivate
         ? Optional.empty()
         : Optional.of(start + ", without TLS: whoever reads the network gets the token and data");
   }

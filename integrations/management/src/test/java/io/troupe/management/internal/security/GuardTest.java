@@ -190,10 +190,10 @@ class GuardTest {
 
   @ParameterizedTest
   @CsvSource({"watch, 403, 403", "read, 200, 403", "change, 200, 200"})
-  void roles_hold_for_the_routes_of_the_application_and_on_a_trusted_loopback(
+  void roles_hold_for_the_routes_of_the_application_and_on_loopback(
       String role, int get, int put, @TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("tokens"), "anna " + role + " " + TOKEN);
-    Guard guard = guard("trust-loopback = on, named-tokens-file = \"" + file + "\"");
+    Guard guard = guard("named-tokens-file = \"" + file + "\"");
     HttpRequest request =
         request("localhost").addHeader(RawHeader.create("Authorization", "Bearer " + TOKEN));
 
@@ -203,16 +203,24 @@ class GuardTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"auto, '', 401", "auto, a-wrong-token, 401", "on, a-wrong-token, 401", "on, '', 200"})
-  void loopback_does_not_stand_in_for_a_configured_token(String trust, String sent, int status) {
-    Guard guard = guard("token = " + TOKEN + ", trust-loopback = " + trust);
+  @CsvSource({
+    "token = 0123456789abcdef, ''",
+    "token = 0123456789abcdef, a-wrong-token",
+    "'', ''",
+    "'', a-wrong-token"
+  })
+  void loopback_does_not_stand_in_for_a_configured_token_or_that_of_a_server(
+      String settings, String sent) {
+    Guard guard = settings.isEmpty() ? guard("", "/var/lib/bank") : guard(settings);
     HttpRequest request =
         sent.isEmpty()
             ? request("localhost")
             : request("localhost").addHeader(RawHeader.create("Authorization", "Bearer " + sent));
 
-    assertThat(status(guard, request, LOCAL, Access.DATA)).isEqualTo(status);
-    assertThat(status(guard, request, LOCAL, Access.CHANGE)).isEqualTo(status);
+    assertThat(status(guard, request, LOCAL, Access.DATA)).isEqualTo(401);
+    assertThat(status(guard, request, LOCAL, Access.CHANGE)).isEqualTo(401);
+    assertThat(status(guard, request, LOCAL, Access.APPLICATION)).isEqualTo(401);
+    assertThat(status(guard, request, LOCAL, Access.OPEN)).isEqualTo(200);
   }
 
   private static int statusWith(Guard guard, String authorization) {
@@ -226,10 +234,14 @@ class GuardTest {
   }
 
   private static Guard guard(String settings) {
+    return guard(settings, "troupe-data");
+  }
+
+  private static Guard guard(String settings, String directory) {
+    String all = "troupe { data-dir = \"%s\", management { %s } }".formatted(directory, settings);
     return new Guard(
-        Section.of(
-            ConfigFactory.load(ConfigFactory.parseString("troupe.management {" + settings + "}")),
-            "troupe.management"));
+        Section.of(ConfigFactory.load(ConfigFactory.parseString(all)), "troupe.management"),
+        () -> Optional.of(Path.of(directory)));
   }
 
   private static HttpRequest request(String host) {

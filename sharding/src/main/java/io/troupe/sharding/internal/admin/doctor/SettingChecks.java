@@ -4,11 +4,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigRenderOptions;
 import io.troupe.actors.spi.ConfigLists;
-import io.troupe.actors.spi.NodePorts;
 import io.troupe.sharding.internal.base.FindingCode;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -57,12 +55,8 @@ public final class SettingChecks {
 
   private SettingChecks() {}
 
-  /**
-   * Adds the findings of a configuration.
-   *
-   * @param host Artery's; empty without remoting
-   */
-  public static void run(Config config, Optional<String> host, Results results) {
+  /** Adds the findings of a configuration. */
+  public static void run(Config config, Results results) {
     String exit = "pekko.coordinated-shutdown.exit-jvm";
     String afterDowning =
         "pekko.coordinated-shutdown.reason-overrides.\"org.apache.pekko.actor.CoordinatedShutdown$ClusterDowningReason$\".exit-jvm";
@@ -74,14 +68,6 @@ public final class SettingChecks {
                   "a node that is downed ends its ActorSystem, but not its process, so nothing"
                       + " restarts it",
                   "set `" + exit + " = on`"));
-    }
-    if (NodePorts.areOnNetwork(config, host)) {
-      NodePorts.missingProtection(config)
-          .map(fix ->
-              FindingCode.NODE_PORTS_UNPROTECTED.of(
-                  "whoever reaches the ports between the nodes can act as a node",
-                  "set `" + fix + "`"))
-          .ifPresent(results.findings()::add);
     }
   }
 

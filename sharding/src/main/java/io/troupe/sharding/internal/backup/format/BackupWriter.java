@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.CodedOutputStream;
 
 /**
@@ -129,6 +130,11 @@ public final class BackupWriter {
   /** Has another thread store full pieces. Await them before a checkpoint, and before any end. */
   public synchronized void uploadBy(Uploader other) {
     uploader = other;
+  }
+
+  /** Has the manifest carry the key of the store's audit trail; empty if the store has none. */
+  public synchronized void carryAuditKey(ByteString key) {
+    manifest.setAuditKey(key);
   }
 
   /** Returns whether the backup has no record so far. */

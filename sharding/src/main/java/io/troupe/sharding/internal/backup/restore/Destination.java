@@ -3,7 +3,9 @@ package io.troupe.sharding.internal.backup.restore;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import troupe.shaded.protobuf.ByteString;
 
 /** The shards into which a backup is loaded. Each result comes or fails within a bounded time. */
 public interface Destination {
@@ -26,6 +28,11 @@ public interface Destination {
   CompletionStage<LoadStatus> load(int shard, Load step);
 
   Replicas replicas();
+
+  /** Gives the audit trail the key of the backup. The result is false if it cannot be stored. */
+  default CompletionStage<Boolean> restoreAuditKey(ByteString key) {
+    return CompletableFuture.completedStage(true);
+  }
 
   /**
    * Returns the size from which a backup is loaded beside the logs. That ends with a wait of some

@@ -124,8 +124,19 @@ public final class Restore {
                 + START_AGAIN);
       }
     }
+    restoreAuditKey(backup.getAuditKey());
     open(content, opening(backup, later));
     return Manifests.describe(backup);
+  }
+
+  /** With the key, the lines that the old cluster has written can still be found. */
+  private void restoreAuditKey(ByteString key) {
+    if (!key.isEmpty() && !Blocking.await(destination.restoreAuditKey(key))) {
+      warn(
+          "Audit trail",
+          "this cluster is below compatibility level 8, and cannot keep the key of the backup's"
+              + " audit trail, so it cannot find the lines of the old cluster");
+    }
   }
 
   private boolean isBesideLog(ChainReader records) {

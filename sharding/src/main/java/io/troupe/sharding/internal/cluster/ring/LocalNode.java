@@ -174,7 +174,7 @@ public final class LocalNode {
             + " troupe.node-id, troupe.data-dir and {}",
         why,
         RingSettings.KEY);
-    host.run(self, temporary);
+    host.runTemporary(self, temporary);
     return joined;
   }
 

@@ -4,6 +4,7 @@ import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
@@ -12,6 +13,7 @@ import io.troupe.sharding.internal.base.ShardingDispatcher;
 import io.troupe.sharding.internal.base.SystemActors;
 import io.troupe.sharding.internal.cluster.health.Notes;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
+import io.troupe.sharding.internal.proto.ring.AuditKey;
 import io.troupe.sharding.internal.proto.ring.Begun;
 import io.troupe.sharding.internal.proto.ring.Erased;
 import io.troupe.sharding.internal.proto.ring.Move;
@@ -23,9 +25,11 @@ import io.troupe.sharding.internal.proto.ring.Scrubbed;
 import io.troupe.sharding.internal.proto.ring.SetReplicas;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
+import io.troupe.sharding.spi.AuditKeys;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -33,6 +37,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import troupe.shaded.protobuf.ByteString;
 
 /** This node's way to the ring group. Thread-safe. */
 public final class RingClient {
@@ -141,9 +146,11 @@ public final class RingClient {
    * @param onEvent is called on the same threads
    */
   public void watch(Consumer<Placement> onPlacement, Consumer<RingEvent> onEvent) {
+    AuditKeys auditKeys = AuditKeys.get(system);
     BiConsumer<RingState, Boolean> onState =
         (state, isCurrent) -> {
           file.write(state);
+          auditKeys.setStoreKey(state.getAuditKey().toByteArray());
           newest = state;
           onPlacement.accept(RingRecords.placement(state, isCurrent));
         };
@@ -277,6 +284,21 @@ public final class RingClient {
   /** Lets a drained node join again; returns as {@link #drain} does. */
   public CompletionStage<Placement> admit(NodeId node) {
     return write(RingCommand.newBuilder().setAdmit(node.value()).build());
+  }
+
+  /**
+   * Replaces the key of the audit trail by that of a backup; see {@link #writeState}.
+   *
+   * @return false if the compatibility level is too low, so that nothing is changed
+   */
+  public CompletionStage<Boolean> restoreAuditKey(ByteString key) {
+    if (!host.compatibility().supports(Feature.AUDIT_KEY)) {
+      return CompletableFuture.completedStage(false);
+    }
+    AuditKey.Builder restored = AuditKey.newBuilder().setKey(key).setIsRestored(true);
+    return writeState(RingCommand.newBuilder().setAuditKey(restored).build())
+        .thenAccept(this::onState)
+        .thenApply(_ -> true);
   }
 
   /** Changes the number of replicas, if it is still {@code from}; see {@link #writeState}. */

@@ -2,16 +2,19 @@ package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.Leadership;
 import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.base.LastResult;
 import io.troupe.sharding.internal.cluster.health.Notes;
+import io.troupe.sharding.internal.proto.ring.AuditKey;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.ring.Finding;
+import io.troupe.sharding.spi.AuditKeys;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +31,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * Follows the state of the ring group on each node, and writes the commands that {@link
@@ -326,10 +330,21 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** Harmless to repeat, and at two nodes at once: every command says what it is based on. */
   private void plan() {
     if (leads() && state.hasFounding()) {
-      plans
-          .apply(new Situation(state, setup.host().reachablePeers().keySet()))
+      drawAuditKey()
+          .or(() -> plans.apply(new Situation(state, setup.host().reachablePeers().keySet())))
           .ifPresent(this::write);
     }
+  }
+
+  /** The key comes before the first table, so that a store of level 8 never serves without it. */
+  private Optional<RingCommand> drawAuditKey() {
+    ReplicaHost host = setup.host();
+    if (!state.getAuditKey().isEmpty() || !host.compatibility().supports(Feature.AUDIT_KEY)) {
+      return Optional.empty();
+    }
+    AuditKey.Builder key =
+        AuditKey.newBuilder().setKey(ByteString.copyFrom(AuditKeys.draw(host.surroundings())));
+    return Optional.of(RingCommand.newBuilder().setAuditKey(key).build());
   }
 
   private Optional<RingCommand> planFor(Situation now) {

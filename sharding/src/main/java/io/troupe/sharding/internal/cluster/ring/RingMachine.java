@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
+import io.troupe.sharding.internal.proto.ring.AuditKey;
 import io.troupe.sharding.internal.proto.ring.Begun;
 import io.troupe.sharding.internal.proto.ring.FoundByCommand;
 import io.troupe.sharding.internal.proto.ring.Founding;
@@ -68,6 +69,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
           case REPLACEMENT -> replacement(command.getReplacement());
           case SET_REPLICAS -> setReplicas(command.getSetReplicas());
           case RESTORED -> state.toBuilder().setIsRestored(true).clearAwaitsRestore().build();
+          case AUDIT_KEY -> auditKey(command.getAuditKey());
           case ERASED -> ErasureRecords.erased(state, command.getErased());
           case SCRUBBED -> ErasureRecords.scrubbed(state, command.getScrubbed());
           case BEGIN_BACKUP -> BackupTurns.begin(state, command.getBeginBackup());
@@ -138,6 +140,12 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
     members.add(member);
     members.sort(Comparator.comparing(Member::getNode));
     return state.toBuilder().clearMembers().addAllMembers(members).build();
+  }
+
+  private RingState auditKey(AuditKey key) {
+    return key.getIsRestored() || state.getAuditKey().isEmpty()
+        ? state.toBuilder().setAuditKey(key.getKey()).build()
+        : state;
   }
 
   private RingState drain(String node) {

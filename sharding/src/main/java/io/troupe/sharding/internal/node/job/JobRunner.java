@@ -72,7 +72,7 @@ public final class JobRunner {
     this.run = run;
     this.self = run.self();
     this.placed = placed.toCompletableFuture();
-    this.audit = new AuditTrail(system.settings().config(), self::value, run::currentMillis);
+    this.audit = new AuditTrail(system, self::value, run::currentMillis);
     this.steps = Steps.of(system);
     this.bootstrap = LocalBootstrap.get(system.classicSystem());
     this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);

@@ -129,29 +129,6 @@ class DoctorChecksTest {
     return ConfigFactory.parseString(settings).withFallback(ConfigFactory.defaultReference());
   }
 
-  private static List<String> codes(String host, String settings) {
-    Results results = new Results();
-    SettingChecks.run(
-        config("pekko.coordinated-shutdown.exit-jvm = on\n" + settings),
-        Optional.of(host),
-        results);
-    return results.findings().stream().map(Finding::code).toList();
-  }
-
-  @Test
-  void ports_beyond_loopback_need_tls_with_mutual_authentication() {
-    String clear = "troupe.sharding.bootstrap = command\n";
-    String tls = clear + "pekko.remote.artery.transport = tls-tcp\n";
-    String oneWay = "pekko.remote.artery.ssl.config-ssl-engine.require-mutual-authentication = off";
-
-    assertThat(codes("node-1.example", clear)).containsExactly("node-ports-unprotected");
-    assertThat(codes("127.0.0.1", clear + "pekko.remote.artery.bind.hostname = \"0.0.0.0\""))
-        .containsExactly("node-ports-unprotected");
-    assertThat(codes("node-1.example", tls + oneWay)).containsExactly("node-ports-unprotected");
-    assertThat(codes("node-1.example", tls)).isEmpty();
-    assertThat(codes("127.0.0.1", clear)).isEmpty();
-  }
-
   private static int meaning(String key, String value) {
     return SettingChecks.shared(config(key + " = " + value)).get(key).meaning();
   }
