@@ -87,6 +87,8 @@ spec:
             # Probes call the pod's address, and kubectl port-forward calls its loopback address.
             - { name: MANAGEMENT_BIND, value: 0.0.0.0 }
             - { name: DATA_DIR, value: /data/troupe }
+            # For a trial, or in a service mesh: whoever reaches a pod without TLS can read and change all data.
+            - { name: PRIVATE_NETWORK, value: "on" }
             - { name: TOKEN_FILE, value: /secrets/token }
             # After SIGTERM, a pod serves for up to this time while its stop would cost a shard its majority.
             - { name: LEAVE_TIMEOUT, value: 1h }

@@ -13,6 +13,7 @@ patches:
             containers:
               - name: bank
                 env:
+                  - { name: PRIVATE_NETWORK, value: "off" }
                   - { name: KEY_STORE, value: /tls/node.p12 }
                   - name: KEY_STORE_PASSWORD
                     valueFrom: { secretKeyRef: { name: bank-tls, key: password } }

@@ -34,7 +34,7 @@ final class Sandbox {
   private static final String OPTIONS =
       """
       -Xms400m -Xmx400m -Xmn16m -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1
-      -Dtroupe.sharding.shards=7 -Dtroupe.management.trust-loopback=off
+      -Dtroupe.sharding.shards=7
       -Dpekko.coordinated-shutdown.phases.service-requests-done.timeout=30s
       -Dtroupe.gateway.lease=3s -Dtroupe.gateway.beat-interval=500ms
       -Dlogback.configurationFile=logback-pod.xml

@@ -53,7 +53,7 @@ public final class LocalShop implements AutoCloseable {
   }
 
   public static void main(String[] args) throws IOException {
-    Path directory = Path.of("target", "data");
+    Path directory = Path.of("target", "data"); // with an absolute path, nodes are servers
     int port = Integer.getInteger("shop.port", 8080);
     try {
       LocalShop shop = new LocalShop(directory, port);

@@ -71,14 +71,13 @@ public final class Checkup {
    */
   public static Answer examine(ActorSystem<?> system, boolean isManagedOnNetwork) {
     Config config = system.settings().config();
-    Optional<String> host = system.address().getHost();
     Results results = new Results();
     long storedBytes = StoreNode.get(system).health().storedBytes();
     MachineChecks.run(Machine.read(ReplicaHost.get(system).directory(""), storedBytes), results);
     SettingChecks.run(config, results);
     return new Answer(
         new Examination(
-            NodeKind.of(config).isServer(),
+            isManagedOnNetwork || NodeKind.of(config).isServer(),
             !config.getString("troupe.sharding.backup.target").isEmpty(),
             results.findings().stream().map(Examination.Line::of).toList(),
             results.unchecked().stream().map(Examination.Line::of).toList(),

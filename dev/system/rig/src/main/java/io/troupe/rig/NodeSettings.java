@@ -23,7 +23,7 @@ public final class NodeSettings {
    * Of a server, though it listens on loopback: its directory no longer counts as temporary. That
    * directory must be on a disk.
    */
-  public static final String SERVER = "java.io.tmpdir = /elsewhere\n";
+  public static final String SERVER = "java.io.tmpdir = /elsewhere\ntroupe.private-network = on\n";
 
   /** Makes the store the default of all persistent actors. */
   public static final String PLUGINS =

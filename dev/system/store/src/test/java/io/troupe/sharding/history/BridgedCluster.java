@@ -128,7 +128,7 @@ final class BridgedCluster implements AutoCloseable {
   private String config(String node) {
     return NodeSettings.PLUGINS
         + """
-        troupe { node-id = %1$s, data-dir = "%2$s" }
+        troupe { node-id = %1$s, data-dir = "%2$s", private-network = on }
         troupe.sharding { founding-nodes = [%3$s], shards = %4$s }
         pekko {
           logger-startup-timeout = 60s
