@@ -26,6 +26,7 @@ class StoreSettingsTest {
   private static final String GOOD =
       """
       pekko.actor.provider = cluster
+      pekko.remote.artery.canonical.hostname = 127.0.0.1
       pekko.persistence.journal.plugin = troupe.sharding.journal
       troupe { node-id = a, sharding.founding-nodes = [a, b, c] }
       """;
