@@ -810,6 +810,8 @@
     <profile>
       <id>network</id>
       <properties>
+        <!-- Their nodes are servers, which refuse a directory in memory. -->
+        <tests.inMemory>false</tests.inMemory>
         <tests.tags>network</tests.tags>
         <tests.excludedTags></tests.excludedTags>
         <!-- They bound how long nodes are silent, so the nodes of one class need all of the CPU. -->

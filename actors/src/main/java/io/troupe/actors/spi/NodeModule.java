@@ -22,8 +22,8 @@ public interface NodeModule {
   List<String> check(Config config);
 
   /**
-   * Checks what only a node needs, before the node writes a file. An ActorSystem that runs no node,
-   * or only a temporary one, is not checked.
+   * Checks what only a node needs, before the node writes a file. An ActorSystem that runs no node
+   * is not checked.
    *
    * @throws io.troupe.actors.TroupeConfigurationException naming the key and the fix
    */

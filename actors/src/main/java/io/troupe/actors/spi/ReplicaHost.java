@@ -41,12 +41,6 @@ public interface ReplicaHost {
   void run(NodeId self, Path dataDir);
 
   /**
-   * Starts the node of a test, whose data ends with its ActorSystem. Unlike {@link #run}, this
-   * needs no TLS on any address.
-   */
-  void runTemporary(NodeId self, Path dataDir);
-
-  /**
    * Starts this node as a guest, if the configuration has no {@code troupe.node-id}. A guest calls
    * groups and can have no replica. It may come back with a new directory each time, and the other
    * nodes forget it when it is gone. They refuse a guest that has the name of a regular node,

@@ -163,11 +163,6 @@ public final class Node implements ReplicaHost, Extension {
   }
 
   @Override
-  public void runTemporary(NodeId self, Path dataDir) {
-    startNode(self, dataDir, /* isGuest= */ false);
-  }
-
-  @Override
   public void runAsGuest(NodeId self, Path dataDir) {
     settings.checkNode();
     startNode(self, dataDir, /* isGuest= */ true);

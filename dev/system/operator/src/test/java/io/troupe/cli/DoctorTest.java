@@ -10,8 +10,11 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
 import io.troupe.management.TroupeManagement;
+import io.troupe.rig.Jobs;
+import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
+import io.troupe.sharding.ShardingAdmin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -24,6 +27,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
  * The doctor on real nodes. Its verdict on this machine and this JVM is accepted, whatever it is.
@@ -34,7 +38,7 @@ class DoctorTest {
       "unsafe-file-system, too-few-open-files, serial-collector, too-many-cores";
 
   private static final String PRODUCTION =
-      "troupe.management.doctor { production = on, accept = [" + OF_MACHINE + "] }\n";
+      NodeSettings.SERVER + "troupe.management.doctor.accept = [" + OF_MACHINE + "]\n";
 
   /** The nodes share the test's JVM, which no orderly stop may end. */
   private static final String EXITS =
@@ -44,7 +48,8 @@ class DoctorTest {
       }
       """;
 
-  @TempDir Path directory;
+  @TempDir(factory = TempDirFactory.Standard.class)
+  Path directory;
 
   private static String addressOf(ActorSystem<?> node) {
     return "127.0.0.1:" + get(TroupeManagement.get(node).address()).orElseThrow().getPort();
@@ -76,10 +81,11 @@ class DoctorTest {
   @Test
   @Tag("full")
   void each_finding_has_its_fix_and_goes_with_it_and_none_changes_health() throws Exception {
-    try (Rig cluster = Rig.of(3, directory.resolve("data")).settings(PRODUCTION).start()) {
+    try (Rig cluster = Rig.of(3, directory.resolve("data")).settings(PRODUCTION).startUnready()) {
+      begin(cluster);
       String at = addressOf(cluster.system("node-1"));
       await(at, "unchecked", "too-few-racks");
-      await(at, "findings", "founder-may-found", "no-backup", "no-backup-schedule", "no-exit-jvm");
+      await(at, "findings", "no-backup", "no-backup-schedule", "no-exit-jvm");
       Ran doctor = Ran.at(at, "doctor");
       doctor.failed(1);
       assertThat(doctor.out())
@@ -116,9 +122,15 @@ class DoctorTest {
     }
   }
 
+  private static void begin(Rig cluster) {
+    List<ShardingAdmin> admins = cluster.systems().stream().map(ShardingAdmin::get).toList();
+    Jobs.done(admins.getFirst().init());
+    cluster.awaitReady();
+  }
+
   private String mended(String rack) {
     return EXITS
-        + "troupe.sharding { bootstrap = command, rack = %s, backup { target = \"%s\", interval = 1s } }\n"
+        + "troupe.sharding { rack = %s, backup { target = \"%s\", interval = 1s } }\n"
             .formatted(rack, directory.resolve("backups").toUri());
   }
 
@@ -145,9 +157,11 @@ class DoctorTest {
   @Tag("full")
   void an_accepted_code_is_shown_and_does_not_count_and_a_misspelt_one_is_refused() {
     String accepted =
-        "troupe.management.doctor { production = on, accept = [%s, founder-may-found, no-backup, no-backup-schedule, no-exit-jvm] }"
+        "troupe.management.doctor.accept = [%s, no-backup, no-backup-schedule, no-exit-jvm]"
             .formatted(OF_MACHINE);
-    try (Rig cluster = Rig.of(1).settings(accepted).start()) {
+    try (Rig cluster =
+        Rig.of(1, directory).settings(NodeSettings.SERVER + accepted).startUnready()) {
+      begin(cluster);
       assertThat(Ran.at(addressOf(cluster.system()), "doctor").done())
           .contains("accepted: no-exit-jvm", "nothing to mend");
     }

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.GroupStatus;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
+import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ShardingStatus;
@@ -14,6 +15,8 @@ import io.troupe.sharding.history.Message.Answer;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,6 +59,21 @@ final class BridgedNodeMain {
     this.system = system;
   }
 
+  /** The nodes are servers. As an operator does, this begins their store once in its life. */
+  private void initOnce(Path done) {
+    try {
+      while (Files.notExists(done)) {
+        if (ShardingAdmin.get(system).init().toCompletableFuture().join()
+                instanceof AdminResult.Done
+            || ShardingAdmin.get(system).health().isPresent()) {
+          Files.createFile(done);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /**
    * Runs a node.
    *
@@ -74,6 +92,9 @@ final class BridgedNodeMain {
     Questions questions = new Questions(sharding, new Notebook(directory, life), life, null);
     BridgedNodeMain node = new BridgedNodeMain(system);
     List<Integer> entities = oneEntityOfEach(config.getInt("troupe.sharding.shards"));
+    if (name.equals(BridgedCluster.NODES.getFirst())) {
+      inBackground("init", () -> node.initOnce(directory.resolve("initialized")));
+    }
     inBackground("asks", () -> node.ask(questions, entities));
     inBackground("reports", () -> node.report(NodeReport.fileOf(directory, name)));
     if (config.hasPath(Ballast.MEGABYTES)) {

@@ -174,7 +174,7 @@ public final class LocalNode {
             + " troupe.node-id, troupe.data-dir and {}",
         why,
         RingSettings.KEY);
-    host.runTemporary(self, temporary);
+    host.run(self, temporary);
     return joined;
   }
 
