@@ -42,7 +42,7 @@ class AuditKeyTest {
     assertThat(Logged.audit("node-1", "\"erase\"", "\"key\":\"store\"", digests.getFirst()))
         .isNotEmpty();
 
-    try (var node = NotesApplication.awaitingCommand(directory.resolve("new"), directory)) {
+    try (var node = NotesApplication.awaitingCommand(directory.resolve("new"), directory, "")) {
       node.run("backup", "restore", target).done();
       assertThat(digestsOf(node, "erased")).startsWith(digests.getFirst());
     }
