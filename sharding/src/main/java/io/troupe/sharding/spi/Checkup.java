@@ -30,7 +30,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class Checkup {
 
   /** The advice of health that the doctor repeats. */
-  private static final Set<String> ADVICE = Set.of("too-few-racks", "engine-outgrown");
+  private static final Set<String> ADVICE =
+      Set.of("too-few-racks", "engine-outgrown", "group-replica-lost");
 
   /** Health reports these too, and the doctor in more cases. */
   private static final Set<FindingCode> WIDER = EnumSet.of(FindingCode.NODE_NOT_REPORTING);

@@ -85,6 +85,11 @@ public final class GroupView {
     return holders;
   }
 
+  /** Returns whether this is a group of the application, which the placement does not know. */
+  boolean isOfApplication() {
+    return holders.isEmpty();
+  }
+
   public List<NodeId> target() {
     return target;
   }

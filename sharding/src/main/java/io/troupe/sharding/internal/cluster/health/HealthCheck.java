@@ -97,6 +97,7 @@ public record HealthCheck(
     nodes.forEach(node ->
         found.addAll(
             problemsOf(node, held.getOrDefault(node, List.of()), refilled.contains(node))));
+    found.addAll(new OwnGroupCheck(now, earlier).findings(isReachable));
     remedies.forEach(
         (remedy, shards) -> found.add(remedy.of(shards, concerned(remedy, shards, away))));
     if (!canMove && remedies.isEmpty()) { // the remedies of the shards mend the ring group, too

@@ -59,6 +59,9 @@ public record Quorum(
 
   /** Returns a line for the operator about one of the {@link #troubles}. */
   public String describe(GroupView group, NodeId node, Trouble trouble) {
+    if (group.isOfApplication() && OwnGroupCheck.isLoss(trouble)) {
+      return OwnGroupCheck.findingOf(group, node, trouble).line();
+    }
     return voterThatMisses(group, node)
         .filter(voter -> trouble == Trouble.CUT_OFF)
         .map(voter -> "node %s does not reach node %s".formatted(voter, node))

@@ -114,6 +114,7 @@ final class ReadinessCheck {
             .ifPresent(trouble -> obstacles.add(trouble.of(self)));
       }
     }
+    obstacles.addAll(new OwnGroupCheck(now, health.earlier()).whyNotReady(self));
     if (!isAnyServed) {
       obstacles.add("node " + self + " reaches the majority of no shard: see `troupe status`");
     }

@@ -16,6 +16,7 @@ import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
@@ -55,6 +56,11 @@ public final class Reports {
 
     /** The voters in this node's logs, if they are not those of the other nodes. */
     List<String> majorities = List.of();
+
+    /** The condition of its replica of the application's group, if that differs from the rest. */
+    Optional<Condition> ofOwnGroup = Optional.empty();
+
+    boolean runsOwnGroup = true;
   }
 
   public final Map<NodeId, Node> nodes = new TreeMap<>();
@@ -66,6 +72,9 @@ public final class Reports {
 
   /** The voters of a group of the application, if there is one. */
   String ownGroup = "";
+
+  /** The nodes that the application's group fills, and that do not vote yet. */
+  String ownLearners = "";
 
   public Reports() {
     this("abc");
@@ -147,8 +156,10 @@ public final class Reports {
       empty.condition = Condition.EMPTY;
       replicas.put(Survey.RING, replica(empty, majorities, next));
     }
-    if (ownGroup.contains(name)) {
-      replicas.put(new GroupId("kv"), replica(node, List.of(ownGroup), ownGroup));
+    if ((ownGroup + ownLearners).contains(name) && node.runsOwnGroup) {
+      Condition condition = node.ofOwnGroup.orElse(node.condition);
+      replicas.put(
+          new GroupId("kv"), replica(node, condition, List.of(ownGroup), ownGroup + ownLearners));
     }
     return new NodeReport(
         id(name),
@@ -168,8 +179,13 @@ public final class Reports {
   }
 
   private static ReplicaReport replica(Node node, List<String> majorities, String next) {
+    return replica(node, node.condition, majorities, next);
+  }
+
+  private static ReplicaReport replica(
+      Node node, Condition condition, List<String> majorities, String next) {
     return new ReplicaReport(
-        node.condition,
+        condition,
         node.term,
         ids(node.leader).stream().findFirst(),
         node.index,
