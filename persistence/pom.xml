@@ -19,7 +19,7 @@
       **/internal/**,**/commit/**,**/database/**,**/snapshot/**,**/store/**,**/upgrade/**,
       **/DirectoryAnchor.java,**/DiskGauge.java,**/DiskSpace.java,**/FilePlace.java,
       **/ChunkStream.java,**/Directories.java,**/FileAccess.java,**/FreeNames.java,**/Printable.java,**/ScratchFile.java,**/Varints.java,
-      **/Envelopes.java,**/ReferenceCounts.java,**/ObjectCodec.java,**/Pending.java,**/Serialized.java,
+      **/Envelopes.java,**/EventParts.java,**/ReferenceCounts.java,**/ObjectCodec.java,**/Pending.java,**/Serialized.java,
       **/GuardedReplay.java,**/Interception.java,**/Recoveries.java,**/Recovery.java,
       **/WritePlugin.java
     </javadoc.internalSources>

@@ -2,6 +2,7 @@ package io.troupe.projection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.persistence.plugin.EventParts;
 import io.troupe.sharding.spi.DerivedKeys;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -17,8 +18,9 @@ import org.apache.pekko.persistence.query.typed.EventEnvelope;
  *
  * <p>A key is the same for each repeat of an event: in another worker or slice range, and after a
  * restore or an import. It differs for an event that has got the same sequence number after an
- * erasure, and it does not show the persistence id. If one event leads to several commands for one
- * entity, or an event adapter splits it, append something that tells them apart.
+ * erasure, and it does not show the persistence id. Each part of an event that an adapter splits
+ * has its own key. If one envelope leads to several commands for one entity, append something that
+ * tells them apart.
  *
  * <p>Commands with such a key are not compared, so a repeat may have other values. Make the key in
  * the handler that asks with it.
@@ -32,26 +34,48 @@ public final class EventKeys {
    * @param projection the name of the projection
    */
   public static String of(String projection, EventEnvelope<?> event) {
-    return of(projection, event.persistenceId(), event.sequenceNr(), event.timestamp());
+    return of(
+        projection,
+        event.persistenceId(),
+        numberOf(event.sequenceNr(), event.offset()),
+        event.timestamp());
   }
 
   /** Returns the key of an event that was read by tag, which is the same as by slices. */
   public static String of(
       String projection, org.apache.pekko.projection.eventsourced.EventEnvelope<?> event) {
-    return of(projection, event.persistenceId(), event.sequenceNr(), event.timestamp());
+    return of(
+        projection,
+        event.persistenceId(),
+        numberOf(event.sequenceNr(), event.offset()),
+        event.timestamp());
   }
 
   /** Returns the key of a change of a durable state. */
   public static String of(String projection, DurableStateChange<?> change) {
     if (change instanceof UpdatedDurableState<?> updated) {
-      return of(projection, change.persistenceId(), updated.revision(), updated.timestamp());
+      return of(
+          projection,
+          change.persistenceId(),
+          String.valueOf(updated.revision()),
+          updated.timestamp());
     }
     DeletedDurableState<?> deleted = (DeletedDurableState<?>) change;
-    return of(projection, change.persistenceId(), deleted.revision(), deleted.timestamp());
+    return of(
+        projection,
+        change.persistenceId(),
+        String.valueOf(deleted.revision()),
+        deleted.timestamp());
+  }
+
+  /** The first part keeps the key that its event had before an adapter began to split it. */
+  private static String numberOf(long sequenceNr, Object offset) {
+    int part = EventParts.of(offset).map(EventParts.Part::index).orElse(0);
+    return part == 0 ? String.valueOf(sequenceNr) : sequenceNr + "." + part;
   }
 
   /** Receipts store these keys, so they must never change. */
-  private static String of(String projection, String id, long number, long millis) {
+  private static String of(String projection, String id, String number, long millis) {
     byte[] event = (number + "|" + millis + "|" + id).getBytes(UTF_8);
     try {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(event);

@@ -30,8 +30,7 @@ public final class Envelopes {
 
   /**
    * Returns an envelope for each event that the adapters make of the stored one. Only the last has
-   * the stored event's offset. The others have the number before it, so a query that resumes from
-   * one of them gives the stored event again, and no earlier one.
+   * the stored event's offset: see {@link EventParts}.
    */
   public List<EventEnvelope> of(PersistentRepr event, long offset) {
     EventAdapter adapter = adapters.get(event.payload().getClass());
@@ -39,12 +38,14 @@ public final class Envelopes {
         CollectionConverters.asJava(
             adapter.fromJournal(event.payload(), event.manifest()).events());
     List<EventEnvelope> envelopes = new ArrayList<>(parts.size());
-    int left = parts.size();
     for (Object part : parts) {
-      left--;
+      int index = envelopes.size();
       envelopes.add(
           EventEnvelope.apply(
-              Offset.sequence(left == 0 ? offset : offset - 1),
+              parts.size() == 1
+                  ? Offset.sequence(offset)
+                  : EventParts.offsetOf(
+                      new EventParts.Part(index, index == parts.size() - 1, offset)),
               event.persistenceId(),
               event.sequenceNr(),
               part,

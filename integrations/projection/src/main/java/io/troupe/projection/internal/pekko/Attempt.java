@@ -32,20 +32,27 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
   private final ActorSystem<?> system;
   private final CompletableFuture<ProjectionClaim> claim;
   private final LastHandled<E> handled;
+  private final WholeEvents whole;
   private volatile boolean isEnding;
 
   Attempt(Plan<O, E> plan, ActorSystem<?> system) {
-    this(plan, system, new CompletableFuture<>(), new LastHandled<>(plan.observer()));
+    this(
+        plan,
+        system,
+        new CompletableFuture<>(),
+        new LastHandled<>(plan.observer()),
+        new WholeEvents(plan.offsets() instanceof AtMostOnce && plan.feed().isPresent()));
   }
 
   private Attempt(
       Plan<O, E> plan,
       ActorSystem<?> system,
       CompletableFuture<ProjectionClaim> claim,
-      LastHandled<E> handled) {
+      LastHandled<E> handled,
+      WholeEvents whole) {
     super(
         plan.id(),
-        new ClaimedSource<>(plan.source(), claim, handled::sourceFailed),
+        new ClaimedSource<>(plan.source(), claim, whole, handled::sourceFailed),
         plan.offsets(),
         plan.handler(),
         handled,
@@ -54,6 +61,7 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
     this.system = system;
     this.claim = claim;
     this.handled = handled;
+    this.whole = whole;
   }
 
   /** Runs the stream. Completes, after the claim has ended, with whether to run again at once. */
@@ -87,7 +95,9 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
   /** Lets the stream end: a handler that runs completes, and its offset is stored. */
   void end() {
     isEnding = true;
-    killSwitch().shutdown();
+    if (!whole.end()) {
+      killSwitch().shutdown();
+    }
     if (!isAtMostOnce()) { // else Pekko would drop the envelope whose offset is being stored
       abort().tryFailure(RunningProjection.AbortProjectionException$.MODULE$);
     }
@@ -190,7 +200,7 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
     } else if (isAtMostOnce()) {
       handled.expect();
     }
-    return Futures.toScala(claim.thenCompose(own -> own.save(offset)));
+    return Futures.toScala(claim.thenCompose(own -> own.save(whole.toStore(offset))));
   }
 
   @Override

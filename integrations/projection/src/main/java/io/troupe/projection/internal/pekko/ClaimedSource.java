@@ -1,5 +1,6 @@
 package io.troupe.projection.internal.pekko;
 
+import io.troupe.persistence.plugin.EventParts;
 import io.troupe.sharding.spi.ProjectionClaim;
 import io.troupe.sharding.spi.ProjectionSlot;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,7 @@ import scala.concurrent.Future;
 record ClaimedSource<O, E>(
     SourceProvider<O, E> all,
     CompletableFuture<ProjectionClaim> claim,
+    WholeEvents whole,
     Consumer<Throwable> onFailure)
     implements VerifiableSourceProvider<O, E> {
   private static final int SLICES = 1024;
@@ -42,8 +44,8 @@ record ClaimedSource<O, E>(
     return UsersCode.call(() -> all.source(offset))
         .map(
             source ->
-                source
-                    .asJava()
+                whole
+                    .of(source.asJava(), all::extractOffset)
                     .recoverWithRetries(
                         1,
                         new PFBuilder<Throwable, Graph<SourceShape<E>, NotUsed>>()
@@ -69,7 +71,11 @@ record ClaimedSource<O, E>(
 
   private boolean isHandled(String id, E envelope) {
     return all.extractOffset(envelope) instanceof Sequence offset
-        && claim.join().isHandled(Math.abs(id.hashCode() % SLICES), offset.value());
+        && claim
+            .join()
+            .isHandled(
+                Math.abs(id.hashCode() % SLICES),
+                EventParts.of(offset).map(EventParts.Part::eventOffset).orElse(offset.value()));
   }
 
   @Override
