@@ -19,6 +19,9 @@ import org.apache.pekko.cluster.typed.SingletonActor;
  * once, and fails over without waiting for any node to be downed. A stream or a thread that it has
  * started may overlap with its successor: protect such work with a {@link ReplicatedLease}.
  *
+ * <p>If another member has Pekko's singleton with the same name, this node ends, and does not start
+ * the singleton.
+ *
  * <p>Call {@code init} on every node that holds shards, and on others that send to it. Thread-safe.
  */
 public final class ReplicatedSingleton extends ClusterSingleton {

@@ -83,6 +83,7 @@ public final class Regions implements Extension {
   private final EntitySettings settings;
   private final RegionTransport transport;
   private final Differences differences;
+  private final PekkoCounterparts counterparts;
   private final AskKeys askKeys;
   private final NodeViews views;
   private final NodeCalls calls;
@@ -136,6 +137,7 @@ public final class Regions implements Extension {
     store.health().watchEntityTypes(running);
     this.transport = new RegionTransport(system, run.self(), run.measurements());
     this.differences = new Differences(system, store.mayHoldShards());
+    this.counterparts = new PekkoCounterparts((ExtendedActorSystem) system.classicSystem());
     this.state =
         SystemActors.startStateless(
             system,
@@ -206,6 +208,10 @@ public final class Regions implements Extension {
 
   public NodeViews views() {
     return views;
+  }
+
+  public PekkoCounterparts counterparts() {
+    return counterparts;
   }
 
   public Differences differences() {
@@ -358,6 +364,7 @@ public final class Regions implements Extension {
     Names.require("entity type", type);
     differences.checkRole(type, role);
     differences.checkSettings(configured);
+    counterparts.startsType(type);
     differences.reportExtractor();
     if (!started.containsKey(type)) {
       differences.reportProxy();
@@ -379,6 +386,7 @@ public final class Regions implements Extension {
         differences.checkRole(
             type.name(), role.or(() -> OptionConverters.toJava(type.settings().role())));
     differences.checkSettings(type.settings());
+    counterparts.startsType(type.name());
     return hasRole;
   }
 

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.base.pekko.ExtensionMaps;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.base.pekko.SystemConfig;
+import io.troupe.sharding.internal.entity.PekkoCounterparts;
 import io.troupe.sharding.internal.entity.ShardingForScala;
 import io.troupe.sharding.internal.entity.daemon.DaemonsForScala;
 import io.troupe.sharding.internal.migration.ReplacedPlugins;
@@ -15,7 +16,10 @@ import io.troupe.sharding.internal.node.plugins.DerivedPlugins;
 import io.troupe.sharding.internal.node.plugins.journal.PluginIds;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
 import org.apache.pekko.actor.ExtensionIdProvider;
@@ -96,7 +100,7 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
 
   private static void enterAll(ExtendedActorSystem system, SwitchSettings settings) {
     ActorSystem<?> typed = Adapter.toTyped(system);
-    SwitchedTypes types = new SwitchedTypes(system, settings);
+    SwitchedTypes types = new SwitchedTypes(settings);
     enter(
         system, ClusterSharding$.MODULE$, new ShardingForScala(new SwitchedSharding(typed, types)));
     enter(
@@ -104,7 +108,7 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
         ShardedDaemonProcess$.MODULE$,
         new DaemonsForScala(typed, new SwitchedDaemons(typed, types)));
     if (settings.switchesSingletons()) {
-      enter(system, ClusterSingleton$.MODULE$, new SwitchedSingletons(typed, types));
+      enter(system, ClusterSingleton$.MODULE$, new SwitchedSingletons(typed));
     } else if (settings.replacesPlugins()) {
       enter(system, ClusterSingleton$.MODULE$, new WaitingSingletons(typed));
     }
@@ -114,7 +118,7 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
       if (!ExtensionMaps.enter(system, classic, new SwitchedClassicSharding(system, types))) {
         throw startedBefore(classic);
       }
-      MixedClusterActor.explainRefusedJoin(system);
+      explainRefusedJoin(system);
     }
     LoggerFactory.getLogger(Switch.class)
         .info(
@@ -123,6 +127,29 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
                 ? ", daemon processes and typed singletons"
                 : " and daemon processes",
             settings.onPekko().isEmpty() ? "" : ", except for " + settings.onPekko());
+  }
+
+  /**
+   * Members with another downing provider refuse this node, and Pekko advises to force the join.
+   */
+  private static void explainRefusedJoin(ExtendedActorSystem system) {
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+        "troupe-switch",
+        () -> {
+          if (shutdown
+              .getShutdownReason()
+              .filter(CoordinatedShutdown.incompatibleConfigurationDetectedReason()::equals)
+              .isPresent()) {
+            LoggerFactory.getLogger(Switch.class)
+                .error(
+                    "The cluster has refused the configuration of this node, which is switched to"
+                        + " Troupe. If its members are not switched, do not force the join. {}",
+                    PekkoCounterparts.FIX);
+          }
+          return CompletableFuture.completedStage(Done.getInstance());
+        });
   }
 
   /** A test's stub, such as that of a {@code ClusterShardingSetup}, stays in force. */

@@ -9,16 +9,13 @@ import org.apache.pekko.cluster.typed.SingletonActor;
 /** The typed singletons of a node that has switched them. */
 final class SwitchedSingletons extends ClusterSingleton {
   private final ActorSystem<?> system;
-  private final SwitchedTypes types;
 
-  SwitchedSingletons(ActorSystem<?> system, SwitchedTypes types) {
+  SwitchedSingletons(ActorSystem<?> system) {
     this.system = system;
-    this.types = types;
   }
 
   @Override
   public <M> ActorRef<M> init(SingletonActor<M> singleton) {
-    types.startsSingleton(singleton.name());
     return ReplicatedSingleton.get(system).init(singleton);
   }
 }

@@ -11,6 +11,7 @@ import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -34,6 +35,7 @@ import scala.jdk.javaapi.OptionConverters;
  */
 public final class StartedSingletons implements Extension {
   private static final String ENTITY_ID = "0";
+  private static final int MAX_EARLY_MESSAGES = 100_000;
   private static final ExtensionId<StartedSingletons> ID =
       new ExtensionId<>() {
         @Override
@@ -66,9 +68,11 @@ public final class StartedSingletons implements Extension {
     ClusterSingletonSettings settings =
         OptionConverters.toJava(singleton.settings())
             .orElseGet(() -> ClusterSingletonSettings.create(system));
-    Entity<M, ShardingEnvelope<M>> entity = entity(singleton, settings);
+    CompletableFuture<Boolean> cleared = new CompletableFuture<>();
+    Entity<M, ShardingEnvelope<M>> entity = entity(singleton, settings, cleared);
     Regions regions = Regions.get(system);
     ActorRef<ShardingEnvelope<M>> region = regions.init(entity, Optional.empty());
+    regions.counterparts().startsSingleton(singleton.name(), cleared);
     regions.differences().checkSingleton(settings);
     StoreNode store = StoreNode.get(system);
     String name = URLEncoder.encode(singleton.name(), UTF_8);
@@ -97,7 +101,9 @@ public final class StartedSingletons implements Extension {
 
   @SuppressWarnings("unchecked") // Pekko's API does not name the class of the messages
   private <M> Entity<M, ShardingEnvelope<M>> entity(
-      SingletonActor<M> singleton, ClusterSingletonSettings settings) {
+      SingletonActor<M> singleton,
+      ClusterSingletonSettings settings,
+      CompletableFuture<?> cleared) {
     Optional<M> stopMessage = OptionConverters.toJava(singleton.stopMessage());
     Behavior<M> behavior =
         stopMessage
@@ -107,7 +113,10 @@ public final class StartedSingletons implements Extension {
         Entity.of(
                 EntityTypeKey.create(
                     (Class<M>) Object.class, "troupe-singleton-" + singleton.name()),
-                context -> behavior)
+                context ->
+                    cleared.isDone()
+                        ? behavior
+                        : DeferredStart.after(cleared, behavior, stopMessage, MAX_EARLY_MESSAGES))
             .withEntityProps(singleton.props())
             .withSettings(
                 ClusterShardingSettings.create(system)

@@ -1,20 +1,22 @@
-package io.troupe.sharding.internal.switching;
+package io.troupe.sharding.internal.entity;
 
 import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.base.RemoteActors;
 import io.troupe.sharding.internal.base.ShardingDispatcher;
-import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.StreamSupport;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorRef;
@@ -29,25 +31,41 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds members on which Pekko runs what this node has switched to Troupe. It asks for Pekko's
- * actors by their paths, which a member without Troupe answers too. Comparing configurations would
- * not do: a member without the switch may call {@code ReplicatedSharding}.
+ * Finds members on which Pekko runs what this node runs on Troupe. It asks for Pekko's actors by
+ * their paths, which a member without Troupe answers too. Comparing configurations would not do: a
+ * member without the switch may call {@code ReplicatedSharding}.
  *
  * <p>All members are asked when a type starts, or else when this node has joined. If Pekko runs the
  * type by then, this node is the newcomer, and ends. After that, one member is asked in each round,
  * and a conflict is only reported, so that a wrong newcomer cannot end the nodes that serve.
+ *
+ * <p>A singleton begins its work by itself, so it waits for the first answers of all reachable
+ * members.
  */
 final class MixedClusterActor extends AbstractActorWithTimers {
   private static final Logger LOG = LoggerFactory.getLogger(MixedClusterActor.class);
   private static final Duration ROUND = Duration.ofSeconds(1);
-  private static final String FIX =
-      ("A rolling update cannot switch a type: stop the nodes that have it on Pekko first, and give"
-              + " all nodes the include and the same %s. See docs/start/switch.md")
-          .formatted(SwitchSettings.KEY);
+  private static final Duration UNTIL_NEXT_LOOK = Duration.ofMillis(100);
+
+  /** A singleton waits so long at most, as a node also serves outside a Pekko Cluster. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** The actor that Pekko would have for something that this node runs on Troupe. */
   record Counterpart(String what, String path, boolean isProxy)
       implements NoSerializationVerificationNeeded {}
+
+  /** Asks to complete a future once no other member is found to have a counterpart. */
+  record Clear(Counterpart counterpart, CompletableFuture<Boolean> cleared)
+      implements NoSerializationVerificationNeeded {}
+
+  /**
+   * @param without the members that have answered that they lack the counterpart
+   */
+  private record Waiting(CompletableFuture<Boolean> cleared, Set<String> without) {}
+
+  private record Look() implements NoSerializationVerificationNeeded {}
+
+  private record PatienceEnded(int counterpart) implements NoSerializationVerificationNeeded {}
 
   private record Round() implements NoSerializationVerificationNeeded {}
 
@@ -59,7 +77,7 @@ final class MixedClusterActor extends AbstractActorWithTimers {
                   counterpart.what(),
                   member,
                   counterpart.isProxy() ? "whose messages do not reach it" : "so it may run twice"),
-          FIX);
+          PekkoCounterparts.FIX);
     }
   }
 
@@ -68,6 +86,9 @@ final class MixedClusterActor extends AbstractActorWithTimers {
 
   /** One for each member, by its address. Health reads it. */
   private final Map<String, Conflict> conflicts;
+
+  /** By the number of the counterpart. */
+  private final Map<Integer, Waiting> waiting = new HashMap<>();
 
   /** The number of counterparts for which all members have been asked. */
   private int askedOfAll;
@@ -98,28 +119,6 @@ final class MixedClusterActor extends AbstractActorWithTimers {
         "troupe-switch");
   }
 
-  /**
-   * Members with another downing provider refuse this node, and Pekko advises to force the join.
-   */
-  static void explainRefusedJoin(ExtendedActorSystem system) {
-    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-    shutdown.addTask(
-        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
-        "troupe-switch",
-        () -> {
-          if (shutdown
-              .getShutdownReason()
-              .filter(CoordinatedShutdown.incompatibleConfigurationDetectedReason()::equals)
-              .isPresent()) {
-            LOG.error(
-                "The cluster has refused the configuration of this node, which is switched to"
-                    + " Troupe. If its members are not switched, do not force the join. {}",
-                FIX);
-          }
-          return CompletableFuture.completedStage(Done.getInstance());
-        });
-  }
-
   @Override
   public void preStart() {
     getTimers().startTimerWithFixedDelay("round", new Round(), ROUND);
@@ -129,6 +128,9 @@ final class MixedClusterActor extends AbstractActorWithTimers {
   public Receive createReceive() {
     return receiveBuilder()
         .match(Counterpart.class, this::onCounterpart)
+        .match(Clear.class, this::onClear)
+        .match(Look.class, look -> onLook())
+        .match(PatienceEnded.class, ended -> clear(ended.counterpart()))
         .match(Round.class, next -> onRound())
         .match(ActorIdentity.class, this::onAnswer)
         .build();
@@ -141,7 +143,43 @@ final class MixedClusterActor extends AbstractActorWithTimers {
     }
   }
 
+  private void onClear(Clear request) {
+    onCounterpart(request.counterpart());
+    int counterpart = counterparts.indexOf(request.counterpart());
+    waiting.put(counterpart, new Waiting(request.cleared(), new HashSet<>()));
+    getTimers().startSingleTimer(counterpart, new PatienceEnded(counterpart), PATIENCE);
+    onLook();
+  }
+
+  private void onLook() {
+    askAllForNewCounterparts();
+    List.copyOf(waiting.keySet()).stream()
+        .filter(counterpart -> counterpart < askedOfAll && awaitedFor(counterpart).isEmpty())
+        .forEach(this::clear);
+    if (!waiting.isEmpty() && !isEnding) {
+      getTimers().startSingleTimer("look", new Look(), UNTIL_NEXT_LOOK);
+    }
+  }
+
+  /** Returns the reachable members that have not said that they lack a counterpart. */
+  private List<String> awaitedFor(int counterpart) {
+    List<String> awaited = new ArrayList<>(others());
+    awaited.removeAll(Objects.requireNonNull(waiting.get(counterpart)).without());
+    cluster.state().getUnreachable().forEach(it -> awaited.remove(it.address().toString()));
+    return awaited;
+  }
+
+  private void clear(int counterpart) {
+    Waiting ended = waiting.remove(counterpart);
+    if (ended != null && !isEnding) {
+      ended.cleared().complete(true);
+    }
+  }
+
   private void onRound() {
+    for (int counterpart : waiting.keySet()) { // a question or its answer may be lost
+      awaitedFor(counterpart).forEach(member -> ask(member, counterpart, /* isFirst= */ true));
+    }
     List<String> others = others();
     conflicts.keySet().retainAll(others);
     if (!others.isEmpty()) {
@@ -172,9 +210,15 @@ final class MixedClusterActor extends AbstractActorWithTimers {
 
   private void onAnswer(ActorIdentity answer) {
     String[] question = answer.correlationId().toString().split(" ", -1);
-    Conflict conflict = new Conflict(question[0], counterparts.get(Integer.parseInt(question[1])));
+    int counterpart = Integer.parseInt(question[1]);
+    Conflict conflict = new Conflict(question[0], counterparts.get(counterpart));
     if (answer.getActorRef().isEmpty()) {
       conflicts.remove(conflict.member(), conflict);
+      Waiting singleton = waiting.get(counterpart);
+      if (singleton != null) {
+        singleton.without().add(conflict.member());
+        onLook();
+      }
       return;
     }
     boolean isNew = conflicts.putIfAbsent(conflict.member(), conflict) == null;
