@@ -15,7 +15,7 @@ import io.troupe.sharding.internal.migration.copy.core.Staging;
 import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
 import io.troupe.sharding.internal.migration.copy.file.ProjectionImport;
 import io.troupe.sharding.internal.migration.copy.file.RowImport;
-import io.troupe.sharding.internal.migration.copy.from.AdapterWarnings;
+import io.troupe.sharding.internal.migration.copy.from.AdapterCheck;
 import io.troupe.sharding.internal.migration.copy.from.EntityReads;
 import io.troupe.sharding.internal.migration.copy.from.PluginSource;
 import io.troupe.sharding.internal.migration.copy.from.ReadJournalEvents;
@@ -149,6 +149,7 @@ public final class Copies {
         && (source.stateStore().isEmpty() || source.snapshotStore().isPresent())) {
       throw new Refusal("name a journal to copy from, or a state store alone");
     }
+    AdapterCheck.require(system.settings().config(), source);
     Shards shards = reader.shards();
 
     try (Tables tables = new Tables(system, source)) {
@@ -158,8 +159,7 @@ public final class Copies {
       List<String> named =
           source.ids().stream().filter(id -> types.includes(id) || !id.contains("|")).toList();
       copied = UnmatchedIds.addTo(copied, named, new StoreRecords(shards));
-      copied = withWarnings(copied, types.warningsOfNamedIds());
-      return withWarnings(copied, AdapterWarnings.of(system.settings().config(), source));
+      return withWarnings(copied, types.warningsOfNamedIds());
     }
   }
 

@@ -168,6 +168,31 @@ class CopyFromPluginsTest {
   }
 
   @Test
+  @Tag("full")
+  void events_that_would_be_read_without_their_adapter_are_not_copied(@TempDir Path directory) {
+    String settings =
+        """
+        troupe.persistence.leveldb.snapshot-store.dir = "%1$s/snapshots"
+        troupe.persistence.leveldb.journal {
+          dir = "%1$s/journal"
+          event-adapters.tenfold = "%2$s"
+          event-adapter-bindings { "java.lang.Integer" = tenfold }
+        }
+        """
+            .formatted(directory, CopyToPluginsTest.Tenfold.class.getName());
+    try (TestStore without = new TestStore(directory, settings)) {
+      without.write(OLD, "adapted", 1, 4);
+
+      var result = await(without.admin().copyFrom(SOURCE, progress -> {}));
+
+      assertThat(without.replay(JOURNAL, "adapted")).isEmpty();
+      assertThat(result)
+          .asString()
+          .contains("java.lang.Integer", "troupe.sharding.journal", "event-adapter-bindings");
+    }
+  }
+
+  @Test
   void a_repeated_copy_follows_a_retention_beyond_the_events_that_it_had() {
     write("retained", 1, 3);
     copy(SOURCE);
