@@ -9,7 +9,6 @@ import io.troupe.persistence.plugin.Interception;
 import io.troupe.persistence.plugin.ReferenceCounts;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
@@ -19,8 +18,6 @@ import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 
@@ -28,12 +25,10 @@ import scala.concurrent.Future;
  * The plugin {@code troupe.persistence.leveldb.snapshot-store}, which Pekko creates.
  *
  * <p>A saved snapshot is on the disk before it is confirmed, and older ones stay until they are
- * deleted. If a snapshot is damaged, the next older one is loaded, and a warning names the file. If
- * all snapshots that match are damaged, loading fails: a recovery without a snapshot could miss
- * deleted events in silence.
+ * deleted. If the newest snapshot that matches is damaged, loading fails and names the file: a
+ * recovery from an older snapshot, or from none, could miss deleted events in silence.
  */
 public final class DurableSnapshotStore extends SnapshotStore {
-  private static final Logger LOG = LoggerFactory.getLogger(DurableSnapshotStore.class);
   private static final ReferenceCounts<Path, SnapshotDirectory> OPEN = new ReferenceCounts<>();
 
   private final ReferenceCounts.Lease<Path, SnapshotDirectory> lease;
@@ -74,26 +69,20 @@ public final class DurableSnapshotStore extends SnapshotStore {
 
   private Optional<SelectedSnapshot> load(String persistenceId, SnapshotSelectionCriteria criteria)
       throws IOException {
-    List<SnapshotDirectory.Entry> candidates =
-        files.list(persistenceId).stream().filter(matching(criteria)).toList();
-    @Nullable CorruptFileException newest = null;
-    for (SnapshotDirectory.Entry candidate : candidates) {
-      try {
-        return Optional.of(codec.read(candidate.file(), persistenceId));
-      } catch (CorruptFileException e) {
-        LOG.warn("A damaged snapshot is skipped, and an older one is tried: {}", e.getMessage());
-        newest = newest == null ? e : newest;
-      }
+    Optional<SnapshotDirectory.Entry> newest =
+        files.list(persistenceId).stream().filter(matching(criteria)).findFirst();
+    if (newest.isEmpty()) {
+      return Optional.empty();
     }
-    if (newest != null) {
+    try {
+      return Optional.of(codec.read(newest.get().file(), persistenceId));
+    } catch (CorruptFileException e) {
       throw new IOException(
-          String.format(
-              "all %s snapshots of persistence id %s are damaged, the newest: %s; "
-                  + "restore one from a backup, or delete them if all events are still there",
-              candidates.size(), Printable.of(persistenceId), newest.getMessage()),
-          newest);
+          ("the newest snapshot of persistence id %s is damaged: %s; restore the file from a"
+                  + " backup, or delete it if no event after the snapshot before it is deleted")
+              .formatted(Printable.of(persistenceId), e.getMessage()),
+          e);
     }
-    return Optional.empty();
   }
 
   @Override

@@ -57,13 +57,22 @@ class DurableSnapshotStoreTest extends SnapshotStoreContract {
         .hasSize(165);
   }
 
+  /** The actor may have deleted the events up to 20, and would then recover without them. */
   @Test
-  void a_damaged_snapshot_is_passed_over_for_the_older_one() throws IOException {
+  void an_older_snapshot_takes_the_place_of_a_damaged_one_only_when_that_is_removed()
+      throws IOException {
     save(id, 10, "ten");
     save(id, 20, "twenty");
+    Path newest = filesNewestFirst().getFirst();
 
-    damage(filesNewestFirst().get(0));
+    damage(newest);
 
+    assertThat(loadAnswer(id, LATEST))
+        .isInstanceOfSatisfying(
+            SnapshotProtocol.LoadSnapshotFailed.class,
+            failed ->
+                assertThat(failed.cause()).hasMessageContaining(newest.getFileName().toString()));
+    Files.delete(newest);
     assertThat(load(id, LATEST)).containsExactly("ten");
   }
 
@@ -77,7 +86,8 @@ class DurableSnapshotStoreTest extends SnapshotStoreContract {
     assertThat(loadAnswer(id, LATEST))
         .isInstanceOfSatisfying(
             SnapshotProtocol.LoadSnapshotFailed.class,
-            failed -> assertThat(failed.cause()).hasMessageContaining(file.toString()));
+            failed ->
+                assertThat(failed.cause()).hasMessageContaining(file.getFileName().toString()));
   }
 
   @Test
