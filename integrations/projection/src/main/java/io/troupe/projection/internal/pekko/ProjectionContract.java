@@ -11,7 +11,7 @@ public final class ProjectionContract {
           "projections",
           ProjectionContract.class,
           "Attempt ClaimedSource Feeds Futures HandlerActor JavaGroups LastHandled LazyHandler Plan"
-              + " Running StoredProjection UsersCode",
+              + " Running StoredProjection UsersCode WholeEvents",
           system -> ProjectionContract.PROJECTIONS.requireLinks());
 
   private ProjectionContract() {}
