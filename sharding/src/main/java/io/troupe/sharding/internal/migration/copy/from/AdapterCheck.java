@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.node.job.Refusal;
 import java.util.Map;
@@ -41,7 +42,10 @@ public final class AdapterCheck {
   }
 
   private static Set<String> boundIn(Config config, String journal) {
-    String key = journal + ".event-adapter-bindings";
-    return config.hasPath(key) ? config.getObject(key).keySet() : Set.of();
+    try {
+      return config.getObject(journal + ".event-adapter-bindings").keySet();
+    } catch (ConfigException noneOrNoPlugin) {
+      return Set.of(); // a wrong plugin id has a refusal of its own
+    }
   }
 }
