@@ -66,6 +66,10 @@ public interface Outbox<M> {
   /**
    * Calls another system, with the function that {@link ReplicatedSharding#serve} has given. If
    * this type has an {@link DurableEffects#onResult} for the call, the entity gets one outcome.
+   *
+   * <p>A write that a timer, a send or a call has caused may have one such call of each kind. With
+   * a second, the command fails and nothing is written: {@linkplain #call(String, DurableCall,
+   * Object) name} those calls.
    */
   default <Q> void call(DurableCall<Q, ?> call, Q request) {
     throw new UnsupportedOperationException(getClass().getName() + " takes no calls");
@@ -74,6 +78,8 @@ public interface Outbox<M> {
   /**
    * Does the same as {@link #call(DurableCall, Object)} under a name. Timers and calls share their
    * names, so this {@linkplain #cancel cancels} one with the same name. The new call has a new key.
+   * That key follows from the name and from the cause of the write, so a name that is not random
+   * gives the same key after a restore.
    */
   default <Q> void call(String name, DurableCall<Q, ?> call, Q request) {
     throw new UnsupportedOperationException(getClass().getName() + " takes no calls");

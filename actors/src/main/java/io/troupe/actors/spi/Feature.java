@@ -9,6 +9,9 @@ public enum Feature {
   /** The ring group keeps the key of the audit trail, and backups carry it. */
   AUDIT_KEY,
 
+  /** In a new chain of timers, sends and calls, a key follows from names, not from places. */
+  KEYS_BY_NAME,
+
   /** A node looks for the marker of a scheduled backup in its own directory. */
   BACKUP_MARKERS;
 

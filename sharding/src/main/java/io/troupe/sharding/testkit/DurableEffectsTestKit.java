@@ -7,6 +7,7 @@ import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
 import io.troupe.sharding.internal.base.pekko.JavaAndScala;
 import io.troupe.sharding.internal.entity.once.CallGroups;
+import io.troupe.sharding.internal.entity.once.CallNames;
 import io.troupe.sharding.internal.entity.once.WriteOutbox;
 import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.NewSend;
@@ -82,6 +83,7 @@ public final class DurableEffectsTestKit<M, E, S> {
   private final Map<String, Timer<M>> timers = new LinkedHashMap<>();
   private final Map<String, Call<?, ?>> calls = new LinkedHashMap<>();
   private Instant now;
+  private boolean isTimerFiring;
 
   private DurableEffectsTestKit(
       PayloadCodec codec, DurableEffects<M, E, S> effects, String entityId, Instant start) {
@@ -147,6 +149,9 @@ public final class DurableEffectsTestKit<M, E, S> {
     for (E event : events) {
       state = eventHandler.apply(state, event);
       effects.handle(state, event, out);
+    }
+    if (isTimerFiring) {
+      CallNames.require(rows);
     }
     List<Send> newSends = rows.getSendsList().stream().map(this::read).toList();
     List<Runnable> changes = rows.getTimersList().stream().map(it -> read(it, kinds)).toList();
@@ -287,7 +292,8 @@ public final class DurableEffectsTestKit<M, E, S> {
    * promise.
    *
    * @param entity gets the command of each timer. It may call {@link #persist}, and so cancel or
-   *     schedule timers that are due within the duration
+   *     schedule timers that are due within the duration. Such a write may have only one call of
+   *     each kind without a name
    * @return the commands that have fired, in order
    * @throws IllegalArgumentException if the duration is negative
    * @throws IllegalStateException if more than 100,000 timers fire
@@ -308,10 +314,19 @@ public final class DurableEffectsTestKit<M, E, S> {
       timers.remove(timer.name());
       now = timer.due().isAfter(now) ? timer.due() : now;
       fired.add(timer.command());
-      entity.accept(timer.command());
+      fire(timer, entity);
     }
     now = end;
     return List.copyOf(fired);
+  }
+
+  private void fire(Timer<M> timer, Consumer<? super M> entity) {
+    isTimerFiring = true;
+    try {
+      entity.accept(timer.command());
+    } finally {
+      isTimerFiring = false;
+    }
   }
 
   private Optional<Timer<M>> firstDue(Instant end) {

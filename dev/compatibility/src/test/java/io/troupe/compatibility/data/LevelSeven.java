@@ -91,13 +91,14 @@ final class LevelSeven {
   }
 
   static void write(Path directory, Engine engine) throws IOException {
-    try (Systems nodes = Entities.alone(directory, engine, "")) {
+    String atLevel7 = "troupe.compatibility.max-level = 7\n";
+    try (Systems nodes = Entities.alone(directory, engine, atLevel7)) {
       LevelSeven before = new LevelSeven(nodes, List.of(), false);
       await("the level has risen", () -> Systems.levelOf(directory, 1) >= 7);
       List.of("kept", "erased", UNREADABLE).forEach(id -> before.ask(id, id));
       done(before.admin.erase(Words.TYPE.name(), "erased", step -> {}));
     }
-    LevelSeven node = new LevelSeven(Entities.alone(directory, engine, ""), List.of(), true);
+    LevelSeven node = new LevelSeven(Entities.alone(directory, engine, atLevel7), List.of(), true);
     await(
         "the entity is left out",
         () ->

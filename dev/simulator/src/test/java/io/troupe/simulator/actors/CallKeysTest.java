@@ -8,6 +8,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
@@ -41,6 +42,8 @@ class CallKeysTest extends CallSteps {
   private static final CallPolicy POLICY =
       CallPolicy.backoff(ofSeconds(1), ofMinutes(10)).timeout(ofSeconds(2));
 
+  private static final ByteString OF_LEVEL_7 = ByteString.copyFromUtf8("0123456789abcdef\1");
+
   private static final DurableCall<String, String> BILL =
       DurableCall.of("bill", String.class, String.class);
   private static final DurableCall<String, Object> ASK_ALL =
@@ -58,7 +61,7 @@ class CallKeysTest extends CallSteps {
     Order wait = out -> out.schedule("later", ofSeconds(1), ask);
     return out -> {
       out.call(CHARGE, "card");
-      out.call(CHARGE, "card");
+      out.call("tip", CHARGE, "card");
       out.send(Payers.TYPE, "ben", wait);
     };
   }
@@ -133,8 +136,8 @@ class CallKeysTest extends CallSteps {
     world.forgetTerms();
     node.wipe();
     node.configure(
-        ConfigFactory.parseString(
-            "troupe.sharding { bootstrap = command, shards = " + shards + " }"));
+        ConfigFactory.parseString("troupe.sharding { bootstrap = command, shards = " + shards + " }")
+            .withFallback(ConfigFactory.parseString("troupe.compatibility.max-level = newest")));
     node.restart();
     start();
     SteppedRestore.run(world, NodeProcess.of(node), backup, Integer.MAX_VALUE);
@@ -168,7 +171,7 @@ class CallKeysTest extends CallSteps {
   }
 
   @Test
-  void a_chain_through_a_random_id_has_the_same_keys_after_a_restore() {
+  void a_stored_chain_of_level_7_through_a_random_id_has_the_same_keys_after_a_restore() {
     Order charge = out -> out.call(CHARGE, "card");
     Order renew =
         out -> {
@@ -179,8 +182,7 @@ class CallKeysTest extends CallSteps {
         };
 
     start();
-    payers.order("anna", out -> out.schedule("renew", ofSeconds(8), renew));
-    world.pass(ofSeconds(1));
+    store(oldTimer("renew", renew).setSeed(OF_LEVEL_7));
     URI backup = backUp("backups");
     List<String> keys = keysOfChain();
 
@@ -225,25 +227,82 @@ class CallKeysTest extends CallSteps {
     return out -> customers.forEach(it -> out.call(MAIL, step + " " + out.entityId() + " " + it));
   }
 
-  private Map<String, String> keysByRequest() {
+  private Map<String, String> keysByRequest(int count) {
     world.pass(ofSeconds(15));
     Map<String, String> keys =
         payers.attempts.stream().collect(Collectors.toMap(Attempt::request, Attempt::key));
     payers.attempts.clear();
-    assertThat(keys.values()).hasSize(22).doesNotHaveDuplicates();
+    assertThat(keys.values()).hasSize(count).doesNotHaveDuplicates();
     return keys;
   }
 
   @Test
-  void each_request_keeps_its_key_when_a_restored_write_lists_its_effects_in_another_order() {
+  @Given(settings = "troupe.compatibility.max-level = 7")
+  void a_chain_that_begins_at_level_7_sorts_its_effects_also_in_a_restore_at_level_8() {
     customers = List.of("ben", "cleo");
     URI backup = backUpChargesOfAll();
-    Map<String, String> keys = keysByRequest();
+    Map<String, String> keys = keysByRequest(22);
 
     customers = List.of("cleo", "ben");
     restore(backup, 3);
+    assertThat(world.shards(0).of("Payer|anna").supports(Feature.KEYS_BY_NAME)).isTrue();
 
-    assertThat(keysByRequest()).isEqualTo(keys);
+    assertThat(keysByRequest(22)).isEqualTo(keys);
+  }
+
+  /** Charges each customer in three ways: by a call, through a send, and through a timer. */
+  private static Order chargeOfMembers() {
+    return out -> {
+      for (String customer : customers) {
+        out.call("fee " + customer, MAIL, "fee " + customer);
+        out.send(Payers.TYPE, customer, mail("sent " + customer));
+        out.schedule(customer, ofSeconds(1), mail("later " + customer));
+      }
+    };
+  }
+
+  private static Order mail(String request) {
+    return out -> out.call(MAIL, request);
+  }
+
+  @Test
+  void a_member_who_has_left_since_the_backup_changes_no_key_of_the_others() {
+    customers = List.of("ben", "cleo", "dora");
+    start();
+    payers.order("anna", out -> out.schedule("renew", ofSeconds(8), chargeOfMembers()));
+    world.pass(ofSeconds(1));
+    URI backup = backUp("backups");
+    customers = List.of("cleo", "dora");
+    Map<String, String> before = keysByRequest(6);
+
+    customers = List.of("ben", "cleo", "dora");
+    restore(backup, 3);
+
+    assertThat(keysByRequest(9)).containsAllEntriesOf(before);
+  }
+
+  @Test
+  void a_timer_with_two_unnamed_calls_of_one_kind_makes_none_and_is_stuck() {
+    customers = List.of("ben", "cleo");
+    start();
+    payers.order("anna", out -> out.schedule("renew", ofSeconds(1), mailsToAll("timer")));
+    world.pass(ofSeconds(5));
+
+    assertThat(payers.attempts).isEmpty();
+    assertThat(payers.stuck()).singleElement().asString().contains("calls mail without a name");
+
+    customers = List.of("ben");
+    keysByRequest(1);
+  }
+
+  @Test
+  void a_command_from_outside_may_make_several_unnamed_calls_of_one_kind() {
+    customers = List.of("ben", "cleo");
+    start();
+
+    payers.order("anna", mailsToAll("outside"));
+
+    keysByRequest(2);
   }
 
   @Test
@@ -253,11 +312,11 @@ class CallKeysTest extends CallSteps {
     start();
     store(oldTimer("renew", renewal()).setSeed(seed));
     URI backup = backUp("backups");
-    Map<String, String> keys = keysByRequest();
+    Map<String, String> keys = keysByRequest(22);
 
     restore(backup, 3);
 
-    assertThat(keysByRequest()).isEqualTo(keys);
+    assertThat(keysByRequest(22)).isEqualTo(keys);
     ByteString ofFirstTimer = Seeds.derive(seed, "timer", 1);
     assertThat(keys)
         .containsEntry("mail cleo", keyOfMail(seed, 1))

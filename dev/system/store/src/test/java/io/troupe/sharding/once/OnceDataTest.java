@@ -158,12 +158,40 @@ class OnceDataTest {
   }
 
   @Test
+  @Tag("full")
+  void a_cluster_at_level_7_refuses_the_seeds_of_level_8_and_exports_in_the_version_of_level_7()
+      throws IOException {
+    Path file = directory.resolve("new.jsonl");
+    done(ShardingAdmin.get(old).export(file, UNSEEN));
+    String atLevel7 = "troupe.compatibility.max-level = 7\n";
+
+    try (Rig cluster = newCluster(atLevel7 + "troupe.sharding.await-restore = on").startUnready()) {
+      assertThat(get(ShardingAdmin.get(cluster.system("node-1")).restore(backups, UNSEEN)))
+          .asString()
+          .contains("needs compatibility level 8");
+    }
+    try (Rig cluster = newCluster(atLevel7).start()) {
+      ActorSystem<?> node = cluster.system("node-1");
+      assertThat(get(ShardingAdmin.get(node).importFrom(file, UNSEEN)))
+          .asString()
+          .contains("needs compatibility level 8");
+      assertThat(ask(node, "pay", PAY)).containsExactly("pay");
+
+      Path own = directory.resolve("own.jsonl");
+      done(ShardingAdmin.get(node).export(own, UNSEEN));
+      assertThat(Files.readString(own))
+          .contains("\"version\":6")
+          .containsPattern("seed\":\"\\w{32}01");
+    }
+  }
+
+  @Test
   void an_import_neither_loses_nor_repeats_a_send_also_if_it_is_interrupted_and_repeated()
       throws IOException {
     Path file = directory.resolve("all.jsonl");
     Copied exported = done(ShardingAdmin.get(old).export(file, UNSEEN));
     assertThat(rowsOf(exported)).containsExactly(2L, 1L, 2L);
-    assertThat(Files.readString(file)).startsWith("{\"format\":\"troupe-export\",\"version\":6}\n");
+    assertThat(Files.readString(file)).startsWith("{\"format\":\"troupe-export\",\"version\":7}\n");
 
     try (Rig cluster = newCluster("").start()) {
       ActorSystem<?> node = cluster.system("node-1");

@@ -231,4 +231,23 @@ class DurableEffectsTestKitTest {
         .hasMessageContaining("of the call charge cannot be serialized");
     assertThat(calls.calls()).isEmpty();
   }
+
+  @Test
+  void the_write_of_a_timer_must_name_its_calls_of_one_kind() {
+    DurableCall<String, Void> call = DurableCall.of("mail", String.class, Void.class);
+    var calls =
+        DurableEffectsTestKit.create(
+            ACTORS.system(),
+            DurableEffects.ofEvents(TYPE, Order.class, String.class)
+                .on(Order.class, (state, order, out) -> order.accept(out)),
+            "anna");
+    Order twice = out -> List.of("a", "b").forEach(it -> out.call(call, it));
+    calls.persist("", out -> out.schedule("renew", HOUR, "ring"));
+
+    assertThatThrownBy(() -> calls.timePasses(HOUR, _ -> calls.persist("", twice)))
+        .hasMessageContaining("several calls mail without a name");
+
+    calls.persist("", twice);
+    assertThat(calls.calls()).hasSize(2);
+  }
 }

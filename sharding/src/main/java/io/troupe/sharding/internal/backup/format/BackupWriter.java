@@ -123,7 +123,8 @@ public final class BackupWriter {
     Manifest.Builder manifest =
         newAttempt(BackupId.of(parent).withNumber(parent.getNumber() + 1), random)
             .setParent(Manifests.hash(parent))
-            .setHasRows(parent.getHasRows());
+            .setHasRows(parent.getHasRows())
+            .setNeedsLevel8(parent.getNeedsLevel8());
     return new BackupWriter(target, manifest, 0);
   }
 
@@ -162,6 +163,9 @@ public final class BackupWriter {
   /** Adds a record, and stores a piece if that is full. */
   public synchronized void add(BackupRecord record) throws IOException {
     begin();
+    if (RowRecords.needsLevel8(record)) {
+      manifest.setNeedsLevel8(true);
+    }
     if (buildsOnRows || !record.hasEndedDeliveries()) { // else the chain has none that could end
       (record.hasErased() ? erasures : records).add(record);
     }
@@ -188,7 +192,7 @@ public final class BackupWriter {
     progress.setNumber(checkpoints + 1).setManifest(manifest.clearOverlapFrom());
     EncryptedTarget.keyOf(target).ifPresent(progress::setKey);
     Checkpoint checkpoint = progress.build();
-    byte[] object = ObjectFraming.wrap(checkpoint);
+    byte[] object = ObjectFraming.wrap(checkpoint, version());
     keptPieces = manifest.getPiecesCount();
     if (!create(Checkpoints.nameOf(checkpoint), object, object.length)) {
       throw new IOException(
@@ -198,6 +202,10 @@ public final class BackupWriter {
       target.delete(attempt.checkpoint(checkpoints));
     }
     return checkpoint;
+  }
+
+  private int version() {
+    return manifest.getNeedsLevel8() ? ObjectFraming.VERSION : ObjectFraming.VERSION_OF_LEVEL_7;
   }
 
   private void storeRest() throws IOException {
@@ -215,7 +223,7 @@ public final class BackupWriter {
     Manifest complete = manifest.setMoment(moment).build();
     requireAllThatItNeeds(complete);
     stage = Stage.COMPLETING;
-    byte[] object = ObjectFraming.wrap(complete);
+    byte[] object = ObjectFraming.wrap(complete, version());
     if (!create(attempt.backup().manifest(), object, object.length)) {
       stage = Stage.FAILED;
       throw overtaken();
@@ -374,7 +382,7 @@ public final class BackupWriter {
       if (bytes == 0) {
         return;
       }
-      int checksum = ObjectFraming.writeAround(object, bytes, ObjectFraming.VERSION);
+      int checksum = ObjectFraming.writeAround(object, bytes, version());
       int length = ObjectFraming.OWN_BYTES + bytes;
       manifest.addPieces(
           Piece.newBuilder()

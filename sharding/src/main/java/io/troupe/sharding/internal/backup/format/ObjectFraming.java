@@ -18,8 +18,11 @@ final class ObjectFraming {
   /** The content is a whole object of another version, as {@link EncryptedTarget} encrypts it. */
   static final int VERSION_OF_ENCRYPTION = 4;
 
-  /** The version in which clear objects are written. */
-  static final int VERSION = 7;
+  /** The version of clear objects with nothing of level 8, which the latest release can read. */
+  static final int VERSION_OF_LEVEL_7 = 7;
+
+  /** The newest version. */
+  static final int VERSION = 8;
 
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
   static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
@@ -27,11 +30,11 @@ final class ObjectFraming {
 
   private ObjectFraming() {}
 
-  static byte[] wrap(MessageLite content) throws IOException {
+  static byte[] wrap(MessageLite content, int version) throws IOException {
     int length = content.getSerializedSize();
     byte[] object = new byte[OWN_BYTES + length];
     content.writeTo(CodedOutputStream.newInstance(object, HEADER_BYTES, length));
-    writeAround(object, length, VERSION);
+    writeAround(object, length, version);
     return object;
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.backup.restore;
 
 import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.client.Shards;
@@ -23,6 +24,11 @@ public record ClusterShards(Shards known, Replicas replicas, RingClient ring, in
   @Override
   public CompletionStage<Boolean> restoreAuditKey(ByteString key) {
     return ring.restoreAuditKey(key);
+  }
+
+  @Override
+  public boolean supports(Feature feature) {
+    return known.all().getFirst().supports(feature);
   }
 
   @Override

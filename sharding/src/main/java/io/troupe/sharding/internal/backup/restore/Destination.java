@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.restore;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
@@ -16,6 +17,11 @@ public interface Destination {
 
   /** Returns {@code max-object-bytes}, which a load of one record may exceed a little. */
   int maxCommandBytes();
+
+  /** Returns whether all nodes understand a feature. */
+  default boolean supports(Feature feature) {
+    return true;
+  }
 
   /** Returns the heap in which records wait for their shards. */
   default Heap heap() {

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.restore;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
@@ -95,6 +96,9 @@ public final class Restore {
     Manifest backup = chosen.backup();
     if (begun.isPresent() && !begun.get().getBackupId().equals(Manifests.describe(backup).id())) {
       requireSame(backup, Manifests.hash(backup), begun.get());
+    }
+    if (backup.getNeedsLevel8() && !destination.supports(Feature.KEYS_BY_NAME)) {
+      throw Refusal.belowLevel8("backup " + Manifests.describe(backup).id());
     }
 
     List<Manifest> later = catalog.lastSince(backup);

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.base.pekko.CommandEffect;
@@ -10,6 +11,7 @@ import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.Rows;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -48,7 +50,8 @@ final class CommandWrite implements WithRows.Source {
     this.seeds =
         new WriteSeeds(
             host.type().plugins().run(),
-            envelope == null ? ByteString.EMPTY : envelope.ticket.keyed.keying().getSeed());
+            envelope == null ? ByteString.EMPTY : envelope.ticket.keyed.keying().getSeed(),
+            host.shard().supports(Feature.KEYS_BY_NAME) ? Seeds.Rule.NAMED : Seeds.Rule.SORTED);
     this.persists = effect.kind() != CommandEffect.Kind.NONE;
     this.deletes = effect.kind() == CommandEffect.Kind.DELETE;
     ActorRef asker = asker();

@@ -42,10 +42,8 @@ record EffectOrder(
     return of(command, send.getCommand(), 0, id);
   }
 
-  /** The name of a call that has none of its own is a key, which follows from the listed order. */
   static EffectOrder ofTimer(TimerChange timer, Object command) {
-    boolean isNamed = !timer.getName().equals(timer.getCall().getKey());
-    return of(command, timer.getCommand(), timer.getDue(), isNamed ? timer.getName() : "");
+    return of(command, timer.getCommand(), timer.getDue(), CallNames.ownNameOf(timer));
   }
 
   static EffectOrder of(Object command, Serialized serialized, long due, String name) {

@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 final class ExportWriter {
   static final String FORMAT = "troupe-export";
 
-  static final int VERSION = 6;
+  static final int VERSION = 7;
+
+  /** Written below level 8, so that a cluster that is rolled back can read its exports. */
+  static final int VERSION_OF_LEVEL_7 = 6;
 
   static final String END = "end";
 
@@ -41,9 +44,9 @@ final class ExportWriter {
   private @Nullable String openHistory;
 
   /** Writes the first line. */
-  ExportWriter(OutputStream out) throws IOException {
+  ExportWriter(OutputStream out, int version) throws IOException {
     this.out = out;
-    write(new JsonLine().text("format", FORMAT).number("version", VERSION));
+    write(new JsonLine().text("format", FORMAT).number("version", version));
   }
 
   private boolean hasRows() {

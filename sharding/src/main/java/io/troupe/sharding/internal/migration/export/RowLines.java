@@ -180,7 +180,8 @@ final class RowLines {
     ByteString seed = ByteString.copyFrom(HexFormat.of().parseHex(isHex ? digits : ""));
     if (!Seeds.isWellFormed(seed)) {
       throw JsonFields.wrong(
-          "seed", "must have " + 2 * Seeds.BYTES + " hexadecimal digits, which 01 may follow");
+          "seed",
+          "must have " + 2 * Seeds.BYTES + " hexadecimal digits, which 01 or 02 may follow");
     }
     return seed;
   }

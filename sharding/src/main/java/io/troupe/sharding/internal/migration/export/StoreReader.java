@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.migration.export;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.FileAccess;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
@@ -65,7 +66,10 @@ public final class StoreReader {
   private Copied write(Path path, Scope scope, Job job) throws IOException {
     try (ExportFile file = new ExportFile(path, fileAccess)) {
       job.onStop(file::abandon);
-      ExportWriter writer = new ExportWriter(file.content());
+      boolean isAtLevel8 = shards().all().getFirst().supports(Feature.KEYS_BY_NAME);
+      ExportWriter writer =
+          new ExportWriter(
+              file.content(), isAtLevel8 ? ExportWriter.VERSION : ExportWriter.VERSION_OF_LEVEL_7);
 
       read(
           scope,

@@ -7,4 +7,12 @@ public class Refusal extends RuntimeException {
   public Refusal(String message) {
     super(message, null, false, false);
   }
+
+  /** Refuses data that the nodes of the latest release would misread. */
+  public static Refusal belowLevel8(String data) {
+    return new Refusal(
+        data
+            + " needs compatibility level 8: upgrade all nodes, and remove"
+            + " troupe.compatibility.max-level");
+  }
 }

@@ -290,7 +290,7 @@ class BackupFormatTest {
   void a_later_format_is_named_and_neither_passed_over_nor_continued() throws IOException {
     Manifest full = backups.full(1);
     Path file = backups.manifest(backups.increment(full, 2));
-    ByteBuffer later = ByteBuffer.wrap(Files.readAllBytes(file)).putInt(8, 8);
+    ByteBuffer later = ByteBuffer.wrap(Files.readAllBytes(file)).putInt(8, 9);
     CRC32C crc = new CRC32C();
     crc.update(later.array(), 0, later.limit() - 4);
     Files.write(file, later.putInt(later.limit() - 4, (int) crc.getValue()).array());
@@ -300,7 +300,7 @@ class BackupFormatTest {
     assertThat(unreadable)
         .singleElement()
         .asString()
-        .contains("has format 8, but this release reads formats 1 to 7");
+        .contains("has format 9, but this release reads formats 1 to 8");
     assertThatThrownBy(() -> catalog.lastBefore(Instant.MAX)).hasMessage(unreadable.get(0));
     assertThat(WrittenBackups.newestIn(backups.target)).isEmpty();
   }
@@ -313,7 +313,7 @@ class BackupFormatTest {
             good.toBuilder().setAttempt("/../../elsewhere"),
             good.toBuilder().clearMoment(),
             good.toBuilder().setPieces(0, Piece.newBuilder().setBytes(-2)))) {
-      Files.write(backups.manifest(good), ObjectFraming.wrap(bad.build()));
+      Files.write(backups.manifest(good), ObjectFraming.wrap(bad.build(), ObjectFraming.VERSION));
       assertThat(backups.problems()).singleElement().asString().endsWith("impossible values");
     }
   }

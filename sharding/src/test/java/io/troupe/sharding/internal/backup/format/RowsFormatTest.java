@@ -183,4 +183,18 @@ class RowsFormatTest {
 
     backups.assertSameBackupsAs(GOLDEN.resolveSibling("backup-7-seeds.txt"));
   }
+
+  @Test
+  void a_chain_has_format_8_from_its_first_seed_of_named_effects_on() throws IOException {
+    BackupRecord.Builder send = waiting(SEND).toBuilder();
+    send.getDeliveryBuilder().setSeed(ByteString.copyFromUtf8("0123456789abcdef\2"));
+    Manifest full = backups.full(1);
+    Manifest first = increment(full, List.of(send.build()));
+    Manifest second = backups.increment(first, 3);
+
+    assertThat(List.of(full, first, second))
+        .map(Manifest::getNeedsLevel8)
+        .containsExactly(false, true, true);
+    backups.assertSameBackupsAs(GOLDEN.resolveSibling("backup-8-seeds.txt"));
+  }
 }

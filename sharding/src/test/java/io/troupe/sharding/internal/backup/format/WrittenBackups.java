@@ -136,7 +136,9 @@ final class WrittenBackups {
       byte[] written = Files.readAllBytes(directory.resolve(name));
       names.add(name);
       stored.create(name, old);
-      assertThat(ObjectFraming.versionIn(written)).as(name).isEqualTo(7);
+      assertThat(ObjectFraming.versionIn(written))
+          .as(name)
+          .isEqualTo(Math.max(7, ObjectFraming.versionIn(old)));
       assertThat(contentOf(name, written)).as(name).isEqualTo(contentOf(name, old));
     }
     assertThat(objects()).isEqualTo(names);

@@ -45,7 +45,8 @@ class SeedsFormatTest {
     Rows.Builder rows = Rows.newBuilder();
     rows.addSendsBuilder().setReceiver("A|b");
     rows.addTimersBuilder().setName("t").setCommand(Serialized.getDefaultInstance());
-    WriteSeeds write = new WriteSeeds(null, SEED); // with a cause, it needs no node
+    WriteSeeds write =
+        new WriteSeeds(null, SEED, Seeds.Rule.NAMED); // with a cause, it needs no node
     write.addTo(rows);
     Stream<ByteString> seeds =
         Stream.of(
@@ -74,7 +75,8 @@ class SeedsFormatTest {
 
   /** Each payload begins with a random UUID. */
   private static List<String> effectsOf(String... customers) {
-    WriteSeeds write = new WriteSeeds(null, ByteString.copyFromUtf8("0123456789abcdef\1"));
+    WriteSeeds write =
+        new WriteSeeds(null, ByteString.copyFromUtf8("0123456789abcdef\1"), Seeds.Rule.NAMED);
     Rows.Builder rows = Rows.newBuilder();
     for (String customer : customers) {
       String text = UUID.randomUUID() + " for " + customer;
@@ -90,6 +92,13 @@ class SeedsFormatTest {
           .setCall(Call.newBuilder().setKind("charge").setKey(key));
     }
     write.addTo(rows);
+    assertThat(rows.getTimersList())
+        .filteredOn(TimerChange::hasCall)
+        .allMatch(it -> it.getName().equals(it.getCall().getKey()));
+    return linesOf(rows);
+  }
+
+  private static List<String> linesOf(Rows.Builder rows) {
     return Stream.concat(
             rows.getSendsList().stream().map(it -> line("send", it.getCommand(), it.getSeed())),
             rows.getTimersList().stream().map(SeedsFormatTest::line))
@@ -101,18 +110,56 @@ class SeedsFormatTest {
     if (!timer.hasCall()) {
       return line("timer", timer.getCommand(), timer.getSeed());
     }
-    assertThat(timer.getName()).isEqualTo(timer.getCall().getKey());
     Delivery row = Delivery.newBuilder().setCall(timer.getCall()).setSeed(timer.getSeed()).build();
     return "%s %s %s"
         .formatted(
             line("call", timer.getCommand(), Seeds.of(row)),
-            timer.getName(),
+            timer.getCall().getKey(),
             HexFormat.of().formatHex(Seeds.ofAsk(row).toByteArray()));
   }
 
   private static String line(String kind, Serialized command, ByteString seed) {
     String customer = command.getPayload().toStringUtf8().replaceFirst("\\S+", "");
     return kind + customer + " " + HexFormat.of().formatHex(seed.toByteArray());
+  }
+
+  @Test
+  void all_that_a_seed_of_level_8_derives_keeps_its_bytes_whatever_else_the_write_has()
+      throws IOException {
+    List<String> golden =
+        Files.readAllLines(Path.of("src/test/resources/golden/deliveries-level-8.txt"));
+
+    assertThat(namedEffectsOf("b", "a", "c")).isEqualTo(golden);
+    assertThat(namedEffectsOf("c", "b")).hasSize(9).isSubsetOf(golden);
+  }
+
+  /** Each customer gets two sends, a timer and a call. One further call has no name. */
+  private static List<String> namedEffectsOf(String... customers) {
+    WriteSeeds write =
+        new WriteSeeds(null, ByteString.copyFromUtf8("0123456789abcdef\2"), Seeds.Rule.SORTED);
+    Rows.Builder rows = Rows.newBuilder();
+    for (String customer : customers) {
+      for (String text : List.of("tip " + customer, "fee " + customer)) {
+        rows.addSendsBuilder().setReceiver("A|" + customer).setCommand(noted(write, text));
+      }
+      rows.addTimersBuilder().setName("t" + customer).setCommand(noted(write, customer));
+      rows.addTimersBuilder()
+          .setName("c" + customer)
+          .setCommand(noted(write, customer))
+          .setCall(Call.newBuilder().setKind("charge").setKey(write.keyOfCall("charge")));
+    }
+    String key = write.keyOfCall("charge");
+    rows.addTimersBuilder()
+        .setName(key)
+        .setCommand(noted(write, "unnamed"))
+        .setCall(Call.newBuilder().setKind("charge").setKey(key));
+    write.addTo(rows);
+    return linesOf(rows);
+  }
+
+  private static Serialized noted(WriteSeeds write, String text) {
+    ByteString payload = ByteString.copyFromUtf8("for " + text);
+    return write.note(text, Serialized.newBuilder().setPayload(payload).build());
   }
 
   @Test

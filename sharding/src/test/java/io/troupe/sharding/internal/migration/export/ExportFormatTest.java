@@ -40,8 +40,12 @@ class ExportFormatTest {
   }
 
   private static String write(List<BackupRecord> records) throws IOException {
+    return write(records, ExportWriter.VERSION_OF_LEVEL_7);
+  }
+
+  private static String write(List<BackupRecord> records, int version) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ExportWriter writer = new ExportWriter(out);
+    ExportWriter writer = new ExportWriter(out, version);
     for (BackupRecord record : records) {
       writer.add(record);
     }
@@ -178,7 +182,7 @@ class ExportFormatTest {
       delimiter = ';',
       textBlock =
           """
-          "version":1; "version":7; line 1: version 7 is of a later release
+          "version":1; "version":8; line 1: version 8 is of a later release
           troupe-export; other; line 1: this is not how an export
           "deletedTo":2; "deletedTo":7; line 2: the field "deletedTo" must be a whole number from 0 to 6
           "tags":["carts","red"]; "tag":["carts"]; line 3: the field "tag" is not known here
@@ -244,6 +248,13 @@ class ExportFormatTest {
     String file = Files.readString(WITH_ROWS.resolveSibling("export-6-seeds.jsonl"));
 
     assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(inVersion6(file));
-    requireRefusal(file.replace("0e0f01", "0e0f02").getBytes(UTF_8), "which 01 may follow");
+    requireRefusal(file.replace("0e0f01", "0e0f03").getBytes(UTF_8), "which 01 or 02 may follow");
+  }
+
+  @Test
+  void seeds_of_named_effects_are_read_and_written_in_version_7() throws IOException {
+    String file = Files.readString(WITH_ROWS.resolveSibling("export-7-seeds.jsonl"));
+
+    assertThat(write(read(file.getBytes(UTF_8)), ExportWriter.VERSION)).isEqualTo(file);
   }
 }

@@ -60,7 +60,7 @@ public final class BackupDecoder implements Decoder {
   @Override
   public List<byte[]> seeds() throws IOException {
     return List.of(
-        Inputs.of(FILE, ObjectFraming.wrap(increment)),
+        Inputs.of(FILE, ObjectFraming.wrap(increment, ObjectFraming.VERSION)),
         Inputs.of(MANIFEST, increment.toByteArray()),
         Inputs.of(PIECE, BackupRecords.newBuilder().addRecords(RECORD).build().toByteArray()));
   }
@@ -73,7 +73,7 @@ public final class BackupDecoder implements Decoder {
         choice == PIECE
             ? BackupRecords.parseFrom(rest)
             : BackupRecords.newBuilder().addRecords(RECORD).build();
-    byte[] piece = ObjectFraming.wrap(records);
+    byte[] piece = ObjectFraming.wrap(records, ObjectFraming.VERSION);
     Manifest.Builder manifest = increment.toBuilder();
     manifest
         .getPiecesBuilder(0)
@@ -85,7 +85,9 @@ public final class BackupDecoder implements Decoder {
         directory.resolve(BackupId.of(increment).manifest()),
         choice == FILE
             ? rest
-            : ObjectFraming.wrap(choice == MANIFEST ? Manifest.parseFrom(rest) : manifest.build()));
+            : ObjectFraming.wrap(
+                choice == MANIFEST ? Manifest.parseFrom(rest) : manifest.build(),
+                ObjectFraming.VERSION));
     read();
   }
 

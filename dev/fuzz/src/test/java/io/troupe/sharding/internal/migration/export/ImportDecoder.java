@@ -25,7 +25,7 @@ public final class ImportDecoder implements Decoder {
   public void decode(byte[] input) throws IOException {
     List<BackupRecord> records = read(input);
     ByteArrayOutputStream again = new ByteArrayOutputStream();
-    ExportWriter writer = new ExportWriter(again);
+    ExportWriter writer = new ExportWriter(again, ExportWriter.VERSION);
     for (BackupRecord record : records) {
       writer.add(record);
     }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.migration.copy.file;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.base.sort.DiskSorter;
@@ -10,12 +11,14 @@ import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.copy.store.StoreRows;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.SavedReceipt;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.shard.machine.backup.LoadChecksum;
+import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -108,7 +111,9 @@ public final class RowImport implements Closeable {
 
   /** Sees each record of the file. */
   public void add(BackupRecord record) throws IOException {
-
+    if (RowRecords.needsLevel8(record) && !store.supports(Feature.KEYS_BY_NAME)) {
+      throw Refusal.belowLevel8("the file");
+    }
     if (record.hasReceipt()) {
       keys.add(record);
     } else if (record.hasDelivery()) {

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
@@ -16,6 +17,11 @@ import java.util.function.Consumer;
 
 /** The keys, sends and timers of the running store, as an import sees them. All methods block. */
 public record StoreRows(NodeRun run, Shards shards) {
+  /** Returns whether all nodes understand a feature. */
+  public boolean supports(Feature feature) {
+    return shards.all().getFirst().supports(feature);
+  }
+
   /** Visits the sends and timers of an id, a page at a time. */
   public void read(String id, Consumer<List<Delivery>> visitor) {
     Shard shard = shards.of(id);

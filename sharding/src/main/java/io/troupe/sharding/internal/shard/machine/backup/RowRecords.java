@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 
 /** The records of a backup that stand for receipts, sends and timers. */
@@ -16,6 +17,11 @@ public final class RowRecords {
   /** Returns whether a record stands for receipts, sends or timers. */
   public static boolean includes(BackupRecord record) {
     return record.hasReceipt() || record.hasDelivery() || record.hasEndedDeliveries();
+  }
+
+  /** Returns whether a node of level 7 would derive other keys from a record. */
+  public static boolean needsLevel8(BackupRecord record) {
+    return Seeds.ruleOf(record.getDelivery().getSeed()) == Seeds.Rule.NAMED;
   }
 
   /** Returns whether a shard can store a record. Any record that is not of rows passes. */

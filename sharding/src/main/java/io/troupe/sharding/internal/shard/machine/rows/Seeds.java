@@ -15,34 +15,50 @@ import troupe.shaded.protobuf.ByteString;
  * Derives the seeds of sends and timers, and the keys of calls, from the seed of their cause. So a
  * restored row causes the same keys again (I81). Every release must derive the same values. Pure.
  *
- * <p>A seed of level 7 ends with a mark, which says that the effects of a write are sorted before
- * they are counted. All that follows from a seed inherits its mark, or the lack of it: a chain that
- * an earlier release began may have run there already, with its effects counted as listed.
+ * <p>A seed ends with the mark of its {@link Rule}, and all that follows from the seed inherits
+ * that mark. So a chain keeps its rule for good: a backup does not tell how far an earlier release
+ * has run the chain.
  */
 public final class Seeds {
   public static final int BYTES = 16;
 
-  /** The seventeenth byte of a seed whose effects are sorted. */
-  private static final ByteString SORTED = ByteString.copyFrom(new byte[] {1});
+  /** The ways in which a chain tells the effects of one write apart. */
+  public enum Rule {
+    /** Up to level 6: by their places, as the application lists them. */
+    LISTED(""),
+    /** Level 7: by their places, after they are sorted. */
+    SORTED("\1"),
+    /** From level 8 on: by their names and receivers. */
+    NAMED("\2");
+
+    private final ByteString mark;
+
+    Rule(String mark) {
+      this.mark = ByteString.copyFromUtf8(mark);
+    }
+
+    private boolean marks(ByteString seed) {
+      return seed.size() == BYTES + mark.size() && seed.endsWith(mark);
+    }
+  }
 
   private Seeds() {}
 
-  /** Returns whether the effects that follow from a seed are sorted before they are counted. */
-  public static boolean isSorted(ByteString seed) {
-    return seed.size() == BYTES + SORTED.size() && seed.endsWith(SORTED);
+  /** Returns the rule of a seed's chain. */
+  public static Rule ruleOf(ByteString seed) {
+    if (Rule.NAMED.marks(seed)) {
+      return Rule.NAMED;
+    }
+    return Rule.SORTED.marks(seed) ? Rule.SORTED : Rule.LISTED;
   }
 
   public static boolean isWellFormed(ByteString seed) {
-    return seed.size() == BYTES || isSorted(seed);
-  }
-
-  private static ByteString marked(ByteString seed, boolean isSorted) {
-    return isSorted ? seed.concat(SORTED) : seed;
+    return ruleOf(seed).marks(seed);
   }
 
   /** Returns the seed of the command that gives an entity the outcome of a call. */
-  public static ByteString ofOutcome(String key, boolean isSorted) {
-    return marked(derive(ByteString.EMPTY, "outcome " + key, 0), isSorted);
+  public static ByteString ofOutcome(String key, Rule rule) {
+    return derive(ByteString.EMPTY, "outcome " + key, 0).concat(rule.mark);
   }
 
   /** Returns the seed of a delivery's command. An older row's follows from what a backup keeps. */
@@ -51,7 +67,7 @@ public final class Seeds {
     if (!delivery.getSeed().isEmpty()) {
       return delivery.getSeed();
     } else if (delivery.hasCall()) {
-      return ofOutcome(delivery.getCall().getKey(), false);
+      return ofOutcome(delivery.getCall().getKey(), Rule.LISTED);
     } else if (id.hasTimer()) {
       // An import changes the number. An entity has one timer of a name, and its next has a seed.
       String entity = id.getPersistenceId();
@@ -66,12 +82,12 @@ public final class Seeds {
   /** Returns the seed of the command with which a call asks an entity. */
   public static ByteString ofAsk(Delivery call) {
     ByteString seed = derive(ByteString.EMPTY, "ask " + call.getCall().getKey(), 0);
-    return marked(seed, isSorted(call.getSeed()));
+    return seed.concat(ruleOf(call.getSeed()).mark);
   }
 
   /** Returns the seed of a new chain, which no other row has. */
-  public static ByteString fresh(NodeRun run) {
-    return pair(run.id(), run.newRequest()).concat(SORTED);
+  public static ByteString fresh(NodeRun run, Rule rule) {
+    return pair(run.id(), run.newRequest()).concat(rule.mark);
   }
 
   private static ByteString pair(long first, long second) {
@@ -88,7 +104,7 @@ public final class Seeds {
       MessageDigest hash = MessageDigest.getInstance("SHA-256");
       hash.update(cause.toByteArray());
       byte[] digest = hash.digest((place + " " + name).getBytes(UTF_8));
-      return marked(ByteString.copyFrom(digest, 0, BYTES), isSorted(cause));
+      return ByteString.copyFrom(digest, 0, BYTES).concat(ruleOf(cause).mark);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JVM has SHA-256", e);
     }
