@@ -360,7 +360,34 @@ class LastingMendTest {
   }
 
   @Test
-  void a_restored_or_imported_mend_is_not_skipped_either_and_can_be_made_again() {
+  @Tag("full")
+  void the_repeat_of_a_mend_that_an_import_has_brought_takes_no_good_event_back() {
+    Path early = directory.resolve("once.jsonl");
+    Path late = directory.resolve("twice.jsonl");
+    try (Rig source = describe("mending", "").start()) {
+      MendingNode there = new MendingNode(source.system("node-1"));
+      there.write("brought", "abc");
+      done(there.admin().export(early, it -> {}));
+      there.mend(Mend.toEvent("account", 1), "brought");
+      there.write("brought", "def");
+      there.mend(Mend.toEvent("account", 5), "brought");
+      there.write("brought", "gh");
+      done(there.admin().export(late, it -> {}));
+    }
+    done(node.admin().importFrom(early, it -> {}));
+    node.mend(Mend.toEvent("account", 1), "brought");
+    assertThat(done(node.admin().importFrom(late, it -> {})).refused()).isEmpty();
+
+    for (int to : List.of(5, 1)) {
+      assertThat(node.plan(Mend.toEvent("account", to), "brought").unchanged())
+          .hasEntrySatisfying("brought", why -> assertThat(why).contains("To go back once more"));
+    }
+    assertThat(node.read("brought")).isEqualTo("adegh");
+    assertThat(node.mend(Mend.toEvent("account", 6), "brought").after()).isEqualTo("ade");
+  }
+
+  @Test
+  void a_restored_or_imported_mend_counts_as_made_is_not_skipped_and_can_be_made_again() {
     writeAndMend("restored");
     URI target = directory.resolve("backups").toUri();
     done(node.admin().backup(target, false, progress -> {}));
@@ -373,6 +400,7 @@ class LastingMendTest {
       done(other.admin().restore(target, progress -> {}));
       done(other.admin().importFrom(file, progress -> {}));
       for (String id : List.of("restored", "imported")) {
+        assertThat(other.plan(TO_FIRST, id).unchanged()).containsOnlyKeys(id);
         diaries.renameState(id);
 
         assertFailsForItsMend(other, id);

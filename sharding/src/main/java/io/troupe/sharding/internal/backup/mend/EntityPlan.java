@@ -58,6 +58,9 @@ final class EntityPlan {
    */
   record Rewind(long to, Optional<SavedEntity> backedUp) {}
 
+  private static final String ONCE_MORE =
+      "To go back once more, mend it to the last event that this one has taken back";
+
   private final TrialStates trials;
   private final StoredEntity stored;
   private final MendStatus status;
@@ -112,11 +115,27 @@ final class EntityPlan {
   }
 
   private boolean isRepeat() {
-    return status.getLast().getRequest().equals(request.text());
+    return isMadeElsewhere() || status.getLast().getRequest().equals(request.text());
+  }
+
+  /**
+   * A restore or an import brings the list of mends, which says to which event each has gone back.
+   * The list does not say which was asked for last, so each counts as that one.
+   */
+  private boolean isMadeElsewhere() {
+    MendRecord last = status.getLast();
+    boolean isListBrought =
+        last.getMend() == 0 || (last.hasDropFrom() && last.getDropFrom() < mends.end());
+    return isListBrought
+        && request instanceof MendRequest.ToEvent to
+        && mends.hasMendTo(to.sequenceNr());
   }
 
   private Outcome repeated() {
-    return new Unchanged("its last mend was this one: " + request.text());
+    return new Unchanged(
+        isMadeElsewhere()
+            ? "a restore or an import has brought this mend. " + ONCE_MORE
+            : "its last mend was this one: " + request.text());
   }
 
   /** Most entities of a search for wrong snapshots need no recovery. */
@@ -308,10 +327,7 @@ final class EntityPlan {
           }
           return wereMendsMadeAgain()
               ? repeatedOr(
-                  new Unchanged(
-                      "its last mend has made this one again. To go back once more, mend it to"
-                          + " the last event that this one has taken back"),
-                  anew)
+                  new Unchanged("its last mend has made this one again. " + ONCE_MORE), anew)
               : anew.get();
         });
   }
