@@ -76,6 +76,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   private final EndedAttempts ended;
   private final ShardCalls calls;
   private final ShardQueues queues;
+  private final DisplacedTimers displaced = new DisplacedTimers();
   private final Queue<Pause> pauses =
       new PriorityQueue<>(Comparator.comparingLong(Pause::untilMillis));
 
@@ -149,6 +150,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   private void startOver() {
     queues.all().forEach(DueQueues::clear);
     pauses.clear();
+    displaced.startOver();
     unchecked = DuePlace.BEFORE_ALL;
     noReadBeforeMillis = 0;
   }
@@ -225,10 +227,13 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     switch (item) {
       case DueFeed.Change change -> onChange(change.before(), change.after());
       case DueFeed.Range range -> {
-        queues.add(range, nowMillis);
+        queues.add(range, nowMillis, displaced::holdsBack);
         if (range.index() == DueOrder.FAILING && range.covers(unchecked)) {
           unchecked = range.until();
           range.deliveries().forEach(this::checkPause);
+          if (unchecked.equals(DuePlace.AFTER_ALL)) {
+            displaced.seenAll();
+          }
         }
       }
       case DueFeed.Gap _ -> {
@@ -239,6 +244,9 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   }
 
   private void onChange(@Nullable Delivery before, @Nullable Delivery after) {
+    if (before != null) {
+      displaced.changed(before);
+    }
     if (before != null
         && after != null
         && DueKind.of(before) == DueKind.TIMERS
@@ -265,16 +273,30 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     }
   }
 
-  /** Ends a pause that is longer than any right clock has made it. */
+  /** Ends a pause that is longer than any right clock has made it, or that displaces a timer. */
   private void checkPause(Delivery delivery) {
     if (CallRows.isOpen(delivery)) {
       checkPauseOfCall(delivery);
+      return;
+    } else if (putsBack(delivery)) {
       return;
     }
     long longest = PAUSES.pause(delivery.getFailures() - 1L).toMillis() + CLOCK_SLACK_MILLIS;
     if (delivery.getHeld() == 0 && delivery.getNextAttempt() > nowMillis + longest) {
       ended.failed(delivery.getId(), nowMillis, delivery.getLastFailure());
     }
+  }
+
+  private boolean putsBack(Delivery delivery) {
+    boolean wereHeldBack = displaced.holdsBack(DueKind.TIMERS);
+    if (!displaced.takes(delivery)) {
+      return false;
+    } else if (!wereHeldBack) {
+      queues.of(DueKind.TIMERS).clear();
+      queues.of(DueKind.STASHED).clear();
+    }
+    ended.failed(delivery.getId(), 0, delivery.getLastFailure());
+    return true;
   }
 
   /**
@@ -316,7 +338,9 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     for (int i = 0; i < queues.all().size(); i++) {
       DueQueues reader = queues.nextReader();
       DueKind kind = reader.kind();
-      if (kind == DueKind.FAILED && !unchecked.equals(DuePlace.AFTER_ALL)) {
+      if (displaced.holdsBack(kind)) {
+        continue;
+      } else if (kind == DueKind.FAILED && !unchecked.equals(DuePlace.AFTER_ALL)) {
         read(DueOrder.FAILING, unchecked);
       } else {
         reader.nextRead(nowMillis).ifPresent(from -> read(kind.index(), from));
@@ -434,6 +458,9 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
             || (isStashed
                 && (!isBusy || timers.isCrowded() || (queue.isStalled() && holdsOthersUp)));
     if (queue.name().kind() != DueKind.TIMERS || leavesOrder) {
+      if (isStashed && id.hasTimer() && !item.delivery.hasCall()) {
+        displaced.displacesOne();
+      }
       ended.failed(id, nowMillis + pause, result.why());
       return;
     }

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * All {@link DueQueues} of a shard. Each kind of call has its own from its first call on, so that
@@ -96,13 +97,16 @@ final class ShardQueues {
     return queues == null ? of(kind) : queues;
   }
 
-  /** Gives each its part of a range. */
-  void add(DueFeed.Range range, long nowMillis) {
+  /** Gives each its part of a range, except for the kinds that are held back. */
+  void add(DueFeed.Range range, long nowMillis, Predicate<DueKind> isHeldBack) {
     Map<DueQueues, List<Delivery>> parts = new HashMap<>();
     range
         .deliveries()
         .forEach(it -> parts.computeIfAbsent(of(it), any -> new ArrayList<>()).add(it));
     for (DueQueues queues : all) {
+      if (isHeldBack.test(queues.kind())) {
+        continue;
+      }
       queues.add(
           new DueFeed.Range(
               range.index(), range.from(), range.until(), parts.getOrDefault(queues, List.of())),
