@@ -114,7 +114,8 @@ public final class Mend {
     if (sequenceNr < 0) {
       throw new IllegalArgumentException("sequenceNr is " + sequenceNr + ": give 0 or more");
     }
-    return new Mend(type, new MendRequest.ToEvent(sequenceNr, Optional.empty()));
+    return new Mend(
+        type, new MendRequest.ToEvent(sequenceNr, Optional.empty(), /* keepsTimers= */ false));
   }
 
   /**
@@ -144,7 +145,8 @@ public final class Mend {
             choice,
             which,
             /* trustsClear= */ false,
-            Optional.empty()));
+            Optional.empty(),
+            /* keepsTimers= */ false));
   }
 
   /**
@@ -161,7 +163,12 @@ public final class Mend {
     return new Mend(
         type,
         new MendRequest.FromBackup(
-            from.source(), from.choice(), from.which(), /* trustsClear= */ true, from.takenBack()),
+            from.source(),
+            from.choice(),
+            from.which(),
+            /* trustsClear= */ true,
+            from.takenBack(),
+            from.keepsTimers()),
         isEvenIfWritten);
   }
 
@@ -179,16 +186,45 @@ public final class Mend {
     Optional<MendList> told = Optional.of(MendList.parse(events));
     MendRequest informed =
         switch (request) {
-          case MendRequest.ToEvent to -> new MendRequest.ToEvent(to.sequenceNr(), told);
+          case MendRequest.ToEvent to ->
+              new MendRequest.ToEvent(to.sequenceNr(), told, to.keepsTimers());
           case MendRequest.FromBackup from ->
               new MendRequest.FromBackup(
-                  from.source(), from.choice(), from.which(), from.trustsClear(), told);
+                  from.source(),
+                  from.choice(),
+                  from.which(),
+                  from.trustsClear(),
+                  told,
+                  from.keepsTimers());
           default ->
               throw new IllegalArgumentException(
                   "only a mend to an event or from a backup needs the events that were taken back:"
                       + " leave them out");
         };
     return new Mend(type, informed, isEvenIfWritten);
+  }
+
+  /**
+   * Returns the same mend, which lets the timers and calls of the writes that it takes back go on.
+   * Without this, a mend to an event or from a backup refuses an entity while such a timer or call
+   * waits. Other mends take no such write back.
+   */
+  public Mend keepingTimers() {
+    MendRequest keeping =
+        switch (request) {
+          case MendRequest.ToEvent to ->
+              new MendRequest.ToEvent(to.sequenceNr(), to.takenBack(), /* keepsTimers= */ true);
+          case MendRequest.FromBackup from ->
+              new MendRequest.FromBackup(
+                  from.source(),
+                  from.choice(),
+                  from.which(),
+                  from.trustsClear(),
+                  from.takenBack(),
+                  /* keepsTimers= */ true);
+          case MendRequest.DropSnapshots _, MendRequest.Undo _ -> request;
+        };
+    return new Mend(type, keeping, isEvenIfWritten);
   }
 
   /**

@@ -237,7 +237,7 @@ class DashboardEntityTest {
 
     ShardingAdmin admin = ShardingAdmin.get(system);
     admin.pauseCalls("charge").toCompletableFuture().join();
-    Mend mend = Mend.toEvent("Payer", 11);
+    Mend mend = Mend.toEvent("Payer", 11).keepingTimers();
     Mend.Plan plan =
         Waiting.get(admin.planMend(mend, List.of(MARKUP), now -> {}))
             .match(done -> done.value(), refused -> null, unknown -> null);

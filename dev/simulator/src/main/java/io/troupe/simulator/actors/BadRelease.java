@@ -161,7 +161,7 @@ final class BadRelease implements Workload {
 
   /** Returns the events that it has taken back. */
   private List<Long> mendTo(long to) {
-    Mend mend = Mend.toEvent(TYPE.name(), to);
+    Mend mend = Mend.toEvent(TYPE.name(), to).keepingTimers();
     var last = ask(at -> EntityReader.of(at.system(), PERSISTENCE_ID).orElseThrow().mends());
     if (last.stream().anyMatch(it -> it.to().orElseThrow() == to)) {
       return mendTo(newest - 1); // the same mend may count as a repeat
@@ -181,7 +181,7 @@ final class BadRelease implements Workload {
     if (to + 1 < newest) {
       expect(
           "a plan to a bad event",
-          plan(Mend.toEvent(TYPE.name(), to + 1)).refused().keySet(),
+          plan(Mend.toEvent(TYPE.name(), to + 1).keepingTimers()).refused().keySet(),
           Set.of(ID));
     }
     expect(

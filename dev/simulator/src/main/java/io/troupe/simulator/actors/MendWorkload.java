@@ -140,12 +140,12 @@ final class MendWorkload implements Workload {
     } else if (canUndo && choice.nextBoolean()) {
       return new Order(id, status, Mend.undo(type), Case.MEND_UNDONE, 0);
     } else if (!taken.isEmpty() && (isState || choice.nextInt(3) == 0)) {
-      Mend back = Mend.fromBackup(type, target, taken.lastEntry().getValue().id());
+      Mend back = Mend.fromBackup(type, target, taken.lastEntry().getValue().id()).keepingTimers();
       Case kind = isState ? Case.STATE_MENDED_FROM_BACKUP : Case.EVENTS_MENDED_FROM_BACKUP;
       return new Order(id, status, back, kind, 0);
     }
     long to = Math.max(0, status.getNewest() - choice.nextInt(1, 4));
-    return new Order(id, status, Mend.toEvent(type, to), Case.MENDED_TO_EVENT, to);
+    return new Order(id, status, Mend.toEvent(type, to).keepingTimers(), Case.MENDED_TO_EVENT, to);
   }
 
   private void plan(ActorNode<NodeId> node, Order order) {

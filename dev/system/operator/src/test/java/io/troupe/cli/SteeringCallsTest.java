@@ -183,7 +183,11 @@ class SteeringCallsTest {
     tell("a", "card bad");
     awaitOutput("deliveries", "500");
 
-    Mend.Plan plan = done(admin().planMend(Mend.toEvent("Order", 1), List.of("a"), now -> {}));
+    awaitOutput("mend Order a --to-event 1 --keep-timers --plan", "which still waits");
+    assertThat(done(admin().planMend(Mend.toEvent("Order", 1), List.of("a"), now -> {})).refused())
+        .hasEntrySatisfying("a", why -> assertThat(why).contains("its call charge (number"));
+    Mend.Plan plan =
+        done(admin().planMend(Mend.toEvent("Order", 1).keepingTimers(), List.of("a"), now -> {}));
     assertThat(plan.changes().get(0).notes())
         .hasSize(5)
         .anyMatch(it -> it.matches("event 1 has the call charge, .*not come again.*first.*"))

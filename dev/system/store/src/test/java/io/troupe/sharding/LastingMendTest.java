@@ -412,6 +412,32 @@ class LastingMendTest {
   }
 
   @Test
+  void a_mend_is_refused_while_a_timer_of_the_events_that_it_takes_back_waits() {
+    write("ticking", "set good P1D", "set bad P1D");
+
+    String refusal = node.refusal(TO_FIRST, "ticking");
+
+    assertThat(refusal).contains("timer bad", "--keep-timers").doesNotContain("good");
+    long number = Long.parseLong(refusal.replaceFirst(".*number (\\d+).*", "$1"));
+    done(node.admin().dropDelivery("diary", "ticking", number));
+    assertThat(node.mend(TO_FIRST, "ticking").notes()).anyMatch(it -> it.contains("good still"));
+  }
+
+  @Test
+  void a_mend_is_also_refused_for_a_timer_to_which_an_import_has_given_a_new_number()
+      throws IOException {
+    Path file = directory.resolve("ticking.jsonl");
+    write("moved", "a", "set bad P1D");
+    done(node.admin().export(file, "diary", "moved", it -> {}));
+    String renamed = "arrived";
+    Files.writeString(file, Files.readString(file).replace("diary|moved", "diary|" + renamed));
+    done(node.admin().importFrom(file, it -> {}));
+
+    assertThat(node.refusal(TO_FIRST, renamed)).contains("timer bad");
+    assertThat(node.mend(TO_FIRST.keepingTimers(), renamed).after()).isEqualTo("a");
+  }
+
+  @Test
   void the_plan_names_the_timers_and_the_delivered_sends_that_a_rewind_leaves_inconsistent() {
     write("effects", "set hold P1D", "set soon PT1S", "cancel hold", "set later P1D", "!");
     write("effects", "send diary bob", "send absent x");
@@ -421,7 +447,8 @@ class LastingMendTest {
             get(node.reader("diary|effects").deliveries(Optional.empty(), 9)).items().size() == 2);
     diaries.strict.add("effects");
 
-    List<String> notes = node.plan(Mend.toEvent("diary", 2), "effects").changes().get(0).notes();
+    List<String> notes =
+        node.plan(Mend.toEvent("diary", 2).keepingTimers(), "effects").changes().get(0).notes();
 
     assertThat(notes)
         .anyMatch(it -> it.matches("event \\d has cancelled its timer hold.*"))
@@ -443,7 +470,9 @@ class LastingMendTest {
     done(node.admin().dropDelivery("diary", "backed-up", hold));
     write("backed-up", "set later P1D");
 
-    Mend.Plan plan = node.plan(Mend.fromBackup("diary", target, Instant.MAX), "backed-up");
+    Mend back = Mend.fromBackup("diary", target, Instant.MAX);
+    assertThat(node.refusal(back, "backed-up")).contains("timer later").doesNotContain("kept");
+    Mend.Plan plan = node.plan(back.keepingTimers(), "backed-up");
 
     assertThat(plan.changes().get(0).notes())
         .anyMatch(it -> it.startsWith("its timer hold has fired or was cancelled since the backup"))

@@ -102,6 +102,11 @@ public final class MendCommand implements Callable<Integer> {
               + " none.")
   private @Nullable String takenBack;
 
+  @Option(
+      names = "--keep-timers",
+      description = "Let the timers and calls of the writes that are taken back go on.")
+  private boolean keepsTimers;
+
   @Option(names = "--undo", description = "Bring back what the last mend has replaced.")
   private boolean isUndo;
 
@@ -158,6 +163,9 @@ public final class MendCommand implements Callable<Integer> {
     }
     if (takenBack != null) {
       body.put("takenBack", takenBack);
+    }
+    if (keepsTimers) {
+      body.put("keepTimers", true);
     }
     if (since != null) {
       body.put("dropSnapshotsSince", Arguments.time("--since", since).toString());

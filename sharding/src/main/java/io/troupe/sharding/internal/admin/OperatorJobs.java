@@ -255,7 +255,8 @@ public final class OperatorJobs {
       Map<String, String> versions,
       boolean evenIfWritten,
       Consumer<Progress> progress) {
-    Order order = order("mend", "mend the entities", type, request, versions.keySet());
+    Order asked = order("mend", "mend the entities", type, request, versions.keySet());
+    Order order = request.keepsTimers() ? asked.with("keepTimers", true) : asked;
     return runner.run(
         JobKind.MEND,
         evenIfWritten ? order.with("evenIfWritten", true) : order,

@@ -40,6 +40,7 @@ public final class MendRoutes {
           "backup",
           "trustUnencrypted",
           "takenBack",
+          "keepTimers",
           "undo");
 
   private final ActorSystem<?> system;
@@ -58,7 +59,7 @@ public final class MendRoutes {
 
   public void addTo(Router router) {
     // Takes `{type, ids[], dropSnapshotsSince?, toEvent?, source?, before?, backup?,
-    // trustUnencrypted?, takenBack?, undo?}`.
+    // trustUnencrypted?, takenBack?, keepTimers?, undo?}`.
     // Starts a job with the result `{changes[{id, version, before, after, notes[]}], unchanged{},
     // refused{}}`. After a minute the result is `{expired}`. See docs/operate/mending.md.
     router.postToRead("/troupe/mend/plan", this::plan);
@@ -147,10 +148,9 @@ public final class MendRoutes {
                   + " \"backup\"; \"undo\".")
           .raised();
     }
+    Mend chosen = body.flag("keepTimers") ? asked.get(0).keepingTimers() : asked.get(0);
     Mend mend =
-        body.flag("trustUnencrypted") && body.has("source")
-            ? asked.get(0).trustingUnencrypted()
-            : asked.get(0);
+        body.flag("trustUnencrypted") && body.has("source") ? chosen.trustingUnencrypted() : chosen;
     try {
       return body.optionalText("takenBack").map(mend::withTakenBack).orElse(mend);
     } catch (IllegalArgumentException e) {

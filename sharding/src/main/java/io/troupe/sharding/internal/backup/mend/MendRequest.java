@@ -21,6 +21,11 @@ public sealed interface MendRequest {
     return Optional.empty();
   }
 
+  /** Returns whether the timers and calls of the writes that are taken back are to go on. */
+  default boolean keepsTimers() {
+    return false;
+  }
+
   record DropSnapshots(Instant since) implements MendRequest {
     @Override
     public String text() {
@@ -28,7 +33,8 @@ public sealed interface MendRequest {
     }
   }
 
-  record ToEvent(long sequenceNr, Optional<MendList> takenBack) implements MendRequest {
+  record ToEvent(long sequenceNr, Optional<MendList> takenBack, boolean keepsTimers)
+      implements MendRequest {
     static final String WORDS = "to event ";
 
     @Override
@@ -43,7 +49,8 @@ public sealed interface MendRequest {
       BackupChoice choice,
       String which,
       boolean trustsClear,
-      Optional<MendList> takenBack)
+      Optional<MendList> takenBack,
+      boolean keepsTimers)
       implements MendRequest {
     /** Opens the source with the keys of a configuration. Blocks. */
     BackupTarget open(Config config) throws IOException {

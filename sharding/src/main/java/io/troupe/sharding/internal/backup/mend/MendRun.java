@@ -378,6 +378,7 @@ public final class MendRun {
                       Optional.ofNullable(behaviors).map(of -> () -> of.apply(entityId)));
               return new EntityPlan(trials, request, backup)
                   .decide()
+                  .thenCompose(outcome -> checkTimers(trials, outcome))
                   .thenApply(outcome ->
                       switch (outcome) {
                         case EntityPlan.Unchanged(String why) -> {
@@ -394,6 +395,13 @@ public final class MendRun {
                       });
             },
             steps.executor());
+  }
+
+  private CompletionStage<EntityPlan.Outcome> checkTimers(
+      TrialStates trials, EntityPlan.Outcome outcome) {
+    return outcome instanceof Planned it && it.rewind().isPresent() && !request.keepsTimers()
+        ? RewoundTimers.requireNone(trials, it.rewind().get()).thenApply(_ -> outcome)
+        : completedStage(outcome);
   }
 
   private Planned requireFits(Planned planned) {

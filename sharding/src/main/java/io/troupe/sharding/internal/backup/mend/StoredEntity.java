@@ -43,9 +43,11 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
   /**
    * The sends and timers that wait.
    *
+   * @param timers the timers and calls, without their commands
    * @param isComplete false if there are more
    */
-  record Waiting(List<DeliveryId> ids, Map<Long, Delivery> calls, boolean isComplete) {
+  record Waiting(
+      List<DeliveryId> ids, Map<Long, Delivery> calls, List<Delivery> timers, boolean isComplete) {
     /** Returns a sentence for each of the first ones. */
     List<String> notes() {
       List<String> notes = new ArrayList<>();
@@ -176,6 +178,7 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
   CompletionStage<Waiting> waiting(Steps steps, int maxPages) {
     List<DeliveryId> ids = new ArrayList<>();
     Map<Long, Delivery> calls = new HashMap<>();
+    List<Delivery> timers = new ArrayList<>();
     AtomicInteger pages = new AtomicInteger();
     AtomicBoolean isComplete = new AtomicBoolean();
     ReadDeliveries.Builder next = ReadDeliveries.newBuilder().setPersistenceId(id);
@@ -187,6 +190,9 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
                   Deliveries page = reply.getDeliveries();
                   for (Delivery delivery : page.getDeliveriesList()) {
                     ids.add(delivery.getId());
+                    if (delivery.getId().hasTimer()) {
+                      timers.add(delivery.toBuilder().clearCommand().build());
+                    }
                     if (delivery.hasCall()) {
                       calls.put(delivery.getId().getNumber(), delivery);
                     }
@@ -195,7 +201,7 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
                   isComplete.set(page.getIsEnd());
                   return !page.getIsEnd() && pages.incrementAndGet() < maxPages;
                 }))
-        .thenApply(all -> new Waiting(ids, calls, isComplete.get()));
+        .thenApply(all -> new Waiting(ids, calls, timers, isComplete.get()));
   }
 
   private static <M extends MessageLite> M parse(Item item, Parser<M> parser) {
