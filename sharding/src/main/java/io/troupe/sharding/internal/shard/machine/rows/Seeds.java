@@ -31,6 +31,7 @@ public final class Seeds {
     /** From level 8 on: by their names and receivers. */
     NAMED("\2");
 
+    @SuppressWarnings("ImmutableEnumChecker") // a ByteString is immutable
     private final ByteString mark;
 
     Rule(String mark) {
