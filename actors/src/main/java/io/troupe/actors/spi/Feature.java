@@ -12,6 +12,9 @@ public enum Feature {
   /** In a new chain of timers, sends and calls, a key follows from names, not from places. */
   KEYS_BY_NAME,
 
+  /** The store keeps deleted events for projections, and notes which projections use event keys. */
+  RETENTION_FOR_PROJECTIONS,
+
   /** A node looks for the marker of a scheduled backup in its own directory. */
   BACKUP_MARKERS;
 

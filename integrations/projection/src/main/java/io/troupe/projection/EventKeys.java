@@ -3,6 +3,7 @@ package io.troupe.projection;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.plugin.EventParts;
+import io.troupe.projection.internal.pekko.KeyedEnvelopes;
 import io.troupe.sharding.spi.DerivedKeys;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -24,6 +25,10 @@ import org.apache.pekko.persistence.query.typed.EventEnvelope;
  *
  * <p>Commands with such a key are not compared, so a repeat may have other values. Make the key in
  * the handler that asks with it.
+ *
+ * <p>Such a key does not expire before the projections whose offsets are in Troupe have passed its
+ * event. A projection that has made such keys refuses a reset to events whose keys may have
+ * expired.
  */
 public final class EventKeys {
   private EventKeys() {}
@@ -34,6 +39,7 @@ public final class EventKeys {
    * @param projection the name of the projection
    */
   public static String of(String projection, EventEnvelope<?> event) {
+    KeyedEnvelopes.add(event);
     return of(
         projection,
         event.persistenceId(),
@@ -44,6 +50,7 @@ public final class EventKeys {
   /** Returns the key of an event that was read by tag, which is the same as by slices. */
   public static String of(
       String projection, org.apache.pekko.projection.eventsourced.EventEnvelope<?> event) {
+    KeyedEnvelopes.add(event);
     return of(
         projection,
         event.persistenceId(),
@@ -53,6 +60,7 @@ public final class EventKeys {
 
   /** Returns the key of a change of a durable state. */
   public static String of(String projection, DurableStateChange<?> change) {
+    KeyedEnvelopes.add(change);
     if (change instanceof UpdatedDurableState<?> updated) {
       return of(
           projection,

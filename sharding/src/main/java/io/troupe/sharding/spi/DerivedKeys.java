@@ -2,6 +2,7 @@ package io.troupe.sharding.spi;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The keys that this JVM has lately derived from events. Nobody reuses such a key by mistake, so
@@ -17,6 +18,8 @@ public final class DerivedKeys {
   private static final int MAX_HASHES = 16_384;
 
   private static final Set<String> HASHES = new LinkedHashSet<>();
+
+  private static final Pattern FORM = Pattern.compile("\\|[A-Za-z0-9_-]{" + HASH_CHARS + "}");
 
   private DerivedKeys() {}
 
@@ -40,6 +43,11 @@ public final class DerivedKeys {
       }
     }
     return false;
+  }
+
+  /** Returns false only if no JVM has derived a key, or a part of it. */
+  public static boolean hasTheForm(String key) {
+    return FORM.matcher(key).find();
   }
 
   private static synchronized boolean has(String hash) {

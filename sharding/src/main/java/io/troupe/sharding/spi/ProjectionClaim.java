@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.node.plugins.projection.Positions;
 import io.troupe.sharding.internal.node.plugins.projection.StoredOffsets;
 import io.troupe.sharding.internal.node.plugins.query.UnreadableException;
@@ -34,6 +35,7 @@ public final class ProjectionClaim {
   private final Position claimed;
   private final long owner;
   private volatile Positions.Read known;
+  private volatile boolean usesEventKeys;
   private CompletableFuture<?> last = CompletableFuture.completedFuture(Done.getInstance());
 
   ProjectionClaim(Positions positions, Positions.Read read, long owner) {
@@ -56,6 +58,11 @@ public final class ProjectionClaim {
   /** Returns whether an earlier slice range has handled what a slice has at this offset. */
   public boolean isHandled(int slice, long offset) {
     return StoredOffsets.isHandledAhead(claimed, slice, offset);
+  }
+
+  /** Notes that the handler has made a key of an event. That is stored with the next offset. */
+  public void noteEventKey() {
+    usesEventKeys = true;
   }
 
   /** Returns what follows from the last call that has completed. */
@@ -123,8 +130,14 @@ public final class ProjectionClaim {
   }
 
   private CompletionStage<Positions.Read> whileOwner(UnaryOperator<Position> change) {
-    return inTurn(
-        read -> positions.update(read, it -> it.getOwner() == owner ? change.apply(it) : it));
+    return inTurn(read ->
+        positions.update(read, it -> it.getOwner() == owner ? noted(change.apply(it)) : it));
+  }
+
+  private Position noted(Position position) {
+    return usesEventKeys && positions.states().access().supports(Feature.RETENTION_FOR_PROJECTIONS)
+        ? position.toBuilder().setUsesEventKeys(true).build()
+        : position;
   }
 
   private CompletionStage<Positions.Read> inTurn(

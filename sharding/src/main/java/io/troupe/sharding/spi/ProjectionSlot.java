@@ -1,6 +1,7 @@
 package io.troupe.sharding.spi;
 
 import io.troupe.sharding.internal.node.plugins.projection.Positions;
+import io.troupe.sharding.internal.node.plugins.projection.ResetCheck;
 import io.troupe.sharding.internal.node.plugins.projection.Slot;
 import io.troupe.sharding.internal.node.plugins.projection.StoredOffsets;
 import io.troupe.sharding.internal.node.plugins.projection.UnknownTypes;
@@ -28,9 +29,11 @@ public final class ProjectionSlot {
 
   private final Positions positions;
   private final UnknownTypes types;
+  private final ResetCheck resets;
   private final Slot slot;
 
-  ProjectionSlot(Positions positions, UnknownTypes types, Slot slot) {
+  ProjectionSlot(Positions positions, UnknownTypes types, ResetCheck resets, Slot slot) {
+    this.resets = resets;
     this.types = types;
     this.positions = positions;
     this.slot = slot;
@@ -74,12 +77,24 @@ public final class ProjectionSlot {
 
   /**
    * Replaces the offset. A worker that runs can store no other, and starts again from this one.
+   * Fails as {@link #requireReset} does.
    *
    * @param offset {@code NoOffset} for the beginning
    */
   public CompletionStage<Done> reset(Object offset) {
     requireStorable(offset);
-    return done(positions.update(slot, it -> restarted(it, offset)));
+    return done(
+        resets
+            .require(slot, offset)
+            .thenCompose(read -> positions.update(read, it -> restarted(it, offset))));
+  }
+
+  /**
+   * Changes nothing. Fails with an {@link UnsupportedOperationException} if the worker has used the
+   * keys of events, and would count events twice after a reset to this offset.
+   */
+  public CompletionStage<Done> requireReset(Offset offset) {
+    return done(resets.require(slot, offset));
   }
 
   /**
@@ -87,7 +102,7 @@ public final class ProjectionSlot {
    * Fails with an {@link UnsupportedOperationException} if that class cannot hold the number.
    */
   public CompletionStage<Done> resetToNumber(long number) {
-    return done(positions.update(slot, it -> restarted(it, offsetFor(it, number))));
+    return positions.read(slot).thenCompose(read -> reset(offsetFor(read.position(), number)));
   }
 
   private Object offsetFor(Position position, long number) {
@@ -178,8 +193,11 @@ public final class ProjectionSlot {
   }
 
   private Position restarted(Position position, Object offset) {
-    return StoredOffsets.movedTo(changed(position).clearAhead().clearOwner().build(), offset)
-        .build();
+    Position.Builder next = changed(position).clearOwner();
+    if (!ResetCheck.onlySkips(position, offset)) {
+      next.clearAhead();
+    }
+    return StoredOffsets.movedTo(next.build(), offset).build();
   }
 
   private Position.Builder changed(Position position) {

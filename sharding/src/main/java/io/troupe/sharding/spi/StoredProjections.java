@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.sharding.internal.base.EntitySettings;
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -7,6 +8,7 @@ import io.troupe.sharding.internal.node.plugins.projection.Backlog;
 import io.troupe.sharding.internal.node.plugins.projection.Layouts;
 import io.troupe.sharding.internal.node.plugins.projection.Positions;
 import io.troupe.sharding.internal.node.plugins.projection.ProjectionStates;
+import io.troupe.sharding.internal.node.plugins.projection.ResetCheck;
 import io.troupe.sharding.internal.node.plugins.projection.Slot;
 import io.troupe.sharding.internal.node.plugins.projection.StartedProjections;
 import io.troupe.sharding.internal.node.plugins.projection.StoredOffsets;
@@ -51,6 +53,7 @@ public final class StoredProjections {
   private final Layouts layouts;
   private final StartedProjections started;
   private final UnknownTypes types;
+  private final ResetCheck resets;
 
   /** Starts the store of {@code system} if need be. */
   public StoredProjections(ActorSystem<?> system) {
@@ -61,6 +64,8 @@ public final class StoredProjections {
     this.layouts = new Layouts(positions);
     this.started = StartedProjections.get(system);
     this.types = UnknownTypes.get(system);
+    this.resets =
+        new ResetCheck(positions, EntitySettings.read(system.settings().config()).keyRetention());
   }
 
   /** The slice ranges of a projection, at one moment. */
@@ -88,7 +93,7 @@ public final class StoredProjections {
     }
 
     public ProjectionSlot slot(int range) {
-      return new ProjectionSlot(positions, types, Layouts.slot(name, layout, range));
+      return new ProjectionSlot(positions, types, resets, Layouts.slot(name, layout, range));
     }
 
     /** Completes a change of the ranges that has begun, as its caller may have died. */
@@ -153,7 +158,7 @@ public final class StoredProjections {
   }
 
   public ProjectionSlot slot(String name, String key) {
-    return new ProjectionSlot(positions, types, new Slot(name, key));
+    return new ProjectionSlot(positions, types, resets, new Slot(name, key));
   }
 
   /**
@@ -171,7 +176,9 @@ public final class StoredProjections {
     Map<String, Slot> byKey = new LinkedHashMap<>();
     Stream.concat(Layouts.slots(name, layout), stored.stream().map(Positions.Read::slot))
         .forEach(slot -> byKey.putIfAbsent(slot.key(), slot));
-    return byKey.values().stream().map(slot -> new ProjectionSlot(positions, types, slot)).toList();
+    return byKey.values().stream()
+        .map(slot -> new ProjectionSlot(positions, types, resets, slot))
+        .toList();
   }
 
   /** Returns the ranges of a projection, which are {@code ifNew} if it has had none. */

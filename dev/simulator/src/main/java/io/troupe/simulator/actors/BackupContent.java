@@ -35,8 +35,15 @@ final class BackupContent {
     private long deletedTo;
     private boolean isCut;
 
+    /** The deleted events after this number are kept for projections. */
+    private long goneTo;
+
+    private NavigableMap<Long, EventRecord> undeleted() {
+      return events.tailMap(deletedTo, false);
+    }
+
     private List<Object> all() {
-      return List.of(events, snapshots, state, highest, deletedTo, isCut);
+      return List.of(undeleted(), snapshots, state, highest, deletedTo, isCut);
     }
   }
 
@@ -123,7 +130,8 @@ final class BackupContent {
     stored.highest = history.getHighest();
     stored.deletedTo = history.getDeletedTo();
     stored.isCut = history.getIsCut();
-    stored.events.headMap(stored.deletedTo, true).clear();
+    stored.goneTo = history.hasKeptAfter() ? history.getKeptAfter() : history.getDeletedTo();
+    stored.events.headMap(stored.goneTo, true).clear();
     for (EventRecord event : history.getEventsList()) {
       if (stored.events.put(event.getEvent().getSequenceNr(), event) != null) {
         throw new InvariantViolation("I36", "a chain has an event twice: " + event);
@@ -139,9 +147,9 @@ final class BackupContent {
     }
   }
 
-  /** I36: no event is missing between the deleted ones and the highest. */
+  /** I36: no event is missing between those that are gone and the highest. */
   private static void requireWhole(String id, Stored stored) {
-    long last = stored.deletedTo;
+    long last = stored.goneTo;
     for (EventRecord event : stored.events.values()) {
       if (event.getPrevious() > last) {
         break;
@@ -184,7 +192,7 @@ final class BackupContent {
   }
 
   NavigableMap<Long, EventRecord> events(String id) {
-    return find(id).events;
+    return find(id).undeleted();
   }
 
   NavigableMap<Long, Snapshot> snapshots(String id) {

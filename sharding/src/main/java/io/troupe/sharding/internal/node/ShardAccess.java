@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.node;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Pace;
 import io.troupe.protocols.ring.KeySpace;
@@ -157,6 +158,11 @@ public final class ShardAccess {
         .flatMap(shards -> shards.all().stream())
         .filter(shard -> shard.leader().equals(Optional.of(shared.self())))
         .map(Shard::link);
+  }
+
+  /** Returns whether all nodes understand a feature. */
+  public boolean supports(Feature feature) {
+    return shared.compatibility().supports(feature);
   }
 
   public Pace pace() {

@@ -221,6 +221,11 @@ public final class StoreNode implements Extension {
     return health;
   }
 
+  /** Returns the part that does for this node's replicas what no request asks for. */
+  public Maintenance maintenance() {
+    return maintenance;
+  }
+
   /** See {@link ShardDatabase#compactionDebtBytes}. */
   public long compactionDebtBytes() {
     return database.compactionDebtBytes();

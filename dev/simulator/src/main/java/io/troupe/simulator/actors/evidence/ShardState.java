@@ -31,7 +31,7 @@ record ShardState(int shard, NavigableMap<byte[], byte[]> entries) {
    * counts and views, which a restore makes anew; and what concerns only this cluster. The entities
    * that are left out of views are not compared.
    */
-  private static final String WITHOUT_RECORD = "e" + "ABCDEMNPVXijknopt" + "HLOQTUabcfghlmuvwxyz";
+  private static final String WITHOUT_RECORD = "e" + "ABCDEMNPVXYijknopt" + "HLOQTUabcfghlmuvwxyz";
 
   /** Returns the records that a full backup of this state must amount to. */
   List<BackupRecord> records() {

@@ -53,7 +53,7 @@ public final class ProjectionRoutes {
         "/troupe/projections/resume",
         call -> each(Body.of(call, "name", "key"), ProjectionSlot::resume));
     // Takes `{name, key?, offset?}`, and answers as `pause` does. Without `offset`, the workers
-    // begin again.
+    // begin again. 409 if that would count events twice.
     router.post("/troupe/projections/reset", this::reset);
     // Takes `{name, ranges}`. Answers `{name, keys[]}`: the new slice ranges; 409 if the projection
     // has none.
@@ -85,15 +85,29 @@ public final class ProjectionRoutes {
   private CompletionStage<HttpResponse> reset(Call call) {
     Body body = Body.of(call, "name", "key", "offset");
     if (!body.has("offset")) {
-      return each(body, slot -> slot.reset(Offset.noOffset()));
+      return each(
+          body,
+          slot -> slot.requireReset(Offset.noOffset()),
+          slot -> slot.reset(Offset.noOffset()));
     }
     long offset = body.positiveNumber("offset");
-    return each(body, slot -> slot.resetToNumber(offset));
+    return each(
+        body,
+        slot -> slot.requireReset(Offset.sequence(offset)),
+        slot -> slot.resetToNumber(offset));
   }
 
   /** Changes the worker with the body's key, or else all workers of the projection. */
   private CompletionStage<HttpResponse> each(
       Body body, Function<ProjectionSlot, CompletionStage<Done>> change) {
+    return each(body, _ -> CompletableFuture.completedStage(Done.done()), change);
+  }
+
+  /** Does the same, but changes no worker unless all pass a check. */
+  private CompletionStage<HttpResponse> each(
+      Body body,
+      Function<ProjectionSlot, CompletionStage<Done>> check,
+      Function<ProjectionSlot, CompletionStage<Done>> change) {
     String name = body.text("name");
     Optional<String> key = body.optionalText("key");
     StoredProjections projections = open();
@@ -103,6 +117,7 @@ public final class ProjectionRoutes {
             projections
                 .slots(name)
                 .thenApply(all -> chosen(all, key))
+                .thenCompose(slots -> Stages.all(slots.stream().map(check)).thenApply(_ -> slots))
                 .thenCompose(
                     slots -> Stages.all(slots.stream().map(change)).thenApply(done -> slots)));
   }

@@ -36,20 +36,9 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
   private volatile boolean isEnding;
 
   Attempt(Plan<O, E> plan, ActorSystem<?> system) {
-    this(
-        plan,
-        system,
-        new CompletableFuture<>(),
-        new LastHandled<>(plan.observer()),
-        new WholeEvents(plan.offsets() instanceof AtMostOnce && plan.feed().isPresent()));
-  }
-
-  private Attempt(
-      Plan<O, E> plan,
-      ActorSystem<?> system,
-      CompletableFuture<ProjectionClaim> claim,
-      LastHandled<E> handled,
-      WholeEvents whole) {
+    CompletableFuture<ProjectionClaim> claim = new CompletableFuture<>();
+    LastHandled<E> handled = new LastHandled<>(plan.observer(), () -> claim.join().noteEventKey());
+    WholeEvents whole = new WholeEvents(plan.offsets() instanceof AtMostOnce && plan.feed().isPresent());
     super(
         plan.id(),
         new ClaimedSource<>(plan.source(), claim, whole, handled::sourceFailed),

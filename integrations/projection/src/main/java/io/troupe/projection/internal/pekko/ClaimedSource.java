@@ -2,6 +2,7 @@ package io.troupe.projection.internal.pekko;
 
 import io.troupe.persistence.plugin.EventParts;
 import io.troupe.sharding.spi.ProjectionClaim;
+import io.troupe.sharding.spi.ProjectionReads;
 import io.troupe.sharding.spi.ProjectionSlot;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -13,6 +14,7 @@ import org.apache.pekko.persistence.query.typed.EventEnvelope;
 import org.apache.pekko.projection.OffsetVerification;
 import org.apache.pekko.projection.scaladsl.SourceProvider;
 import org.apache.pekko.projection.scaladsl.VerifiableSourceProvider;
+import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Graph;
 import org.apache.pekko.stream.SourceShape;
 import org.apache.pekko.stream.scaladsl.Source;
@@ -46,6 +48,7 @@ record ClaimedSource<O, E>(
             source ->
                 whole
                     .of(source.asJava(), all::extractOffset)
+                    .addAttributes(Attributes.apply(ProjectionReads.INSTANCE))
                     .recoverWithRetries(
                         1,
                         new PFBuilder<Throwable, Graph<SourceShape<E>, NotUsed>>()

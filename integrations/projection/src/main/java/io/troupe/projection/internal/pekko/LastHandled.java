@@ -9,18 +9,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * Notes the last envelope that the handler has completed, and passes all on to the application's
  * observer. Pekko drops the offsets that wait to be stored when a handler fails. A handler that
- * keeps failing would then get the envelopes before that one again and again, until their keys
- * expire.
+ * keeps failing would then get the envelopes before that one again and again.
  */
 final class LastHandled<E> extends StatusObserver<E> {
   private final StatusObserver<E> observer;
+  private final Runnable onEventKey;
   private volatile @Nullable E last;
   private volatile boolean isFailing;
   private volatile boolean isAwaited;
   private volatile @Nullable Throwable ofSource;
   private volatile boolean hasToldFailure;
 
-  LastHandled(StatusObserver<E> observer) {
+  /**
+   * @param onEventKey is told that the handler has made a key of an envelope, before the offset of
+   *     that envelope is stored
+   */
+  LastHandled(StatusObserver<E> observer, Runnable onEventKey) {
+    this.onEventKey = onEventKey;
     this.observer = observer;
   }
 
@@ -54,6 +59,9 @@ final class LastHandled<E> extends StatusObserver<E> {
 
   @Override
   public void afterProcess(ProjectionId id, E envelope) {
+    if (KeyedEnvelopes.remove(envelope)) {
+      onEventKey.run();
+    }
     last = envelope;
     isFailing = false;
     isAwaited = false;

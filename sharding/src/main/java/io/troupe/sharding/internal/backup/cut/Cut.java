@@ -96,17 +96,20 @@ public final class Cut implements AutoCloseable {
     return new Pages(request(shard, Optional.empty()));
   }
 
-  /** Returns what has changed in a shard since a base that its {@link #summary} has confirmed. */
+  /**
+   * Returns what has changed in a shard since a base that its {@link #summary} has confirmed. They
+   * are for a backup, and so include the deleted events that are kept for projections.
+   */
   public Pages changes(int shard, BaseCut base) {
-    return new Pages(request(shard, Optional.of(base)));
+    return new Pages(ofBackup(shard, Optional.of(base)));
   }
 
   /**
-   * Returns the {@link #changes} for a reader that must keep up with callers, and so takes no
-   * turns.
+   * Returns the {@link #changes}, without any deleted event, for a reader that must keep up with
+   * callers, and so takes no turns.
    */
   public Pages urgentChanges(int shard, BaseCut base) {
-    Pages pages = changes(shard, base);
+    Pages pages = new Pages(request(shard, Optional.of(base)));
     pages.isPaced = false;
     return pages;
   }
@@ -118,7 +121,7 @@ public final class Cut implements AutoCloseable {
    * @param lastOffset later events are left out, as those changes have them
    */
   public Pages recordsFrom(int shard, CutCursor from, long lastOffset) {
-    return new Pages(request(shard, Optional.empty()), from, record -> upTo(lastOffset, record));
+    return new Pages(ofBackup(shard, Optional.empty()), from, record -> upTo(lastOffset, record));
   }
 
   private static BackupRecord upTo(long lastOffset, BackupRecord record) {
@@ -135,7 +138,7 @@ public final class Cut implements AutoCloseable {
   /** Returns the {@link #changes} of a shard, and then the entities that are left out of views. */
   public Pages increment(int shard, BaseCut base) {
 
-    return new Pages(request(shard, Optional.of(base)).toBuilder().setWithDecisions(true).build());
+    return new Pages(ofBackup(shard, Optional.of(base)).toBuilder().setWithDecisions(true).build());
   }
 
   /** Returns the entities of a shard that are left out of views, and its erasures. */
@@ -161,6 +164,10 @@ public final class Cut implements AutoCloseable {
     ReadCut.Builder request = ReadCut.newBuilder().setCut(id).setShard(shard);
     base.ifPresent(request::setBase);
     return request.build();
+  }
+
+  private ReadCut ofBackup(int shard, Optional<BaseCut> base) {
+    return request(shard, base).toBuilder().setWithKeptEvents(true).build();
   }
 
   private CompletionStage<CutPage> read(ReadCut request) {

@@ -4,6 +4,8 @@ import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Drives the {@link ReceiptExpiry} of a shard that this node leads. A test's clock is never ahead,
@@ -14,7 +16,12 @@ final class ExpiryDuty implements LeaderWork.Duty {
   private final AgedOffsets trusted = new AgedOffsets();
   private final ReceiptExpiry expiry;
 
-  ExpiryDuty(LeaderWork.Lead lead, List<Shard> shards, NodeRun run, AgedOffsets measured) {
+  ExpiryDuty(
+      LeaderWork.Lead lead,
+      List<Shard> shards,
+      NodeRun run,
+      AgedOffsets measured,
+      Supplier<CompletionStage<Long>> passedMillis) {
     Shard shard = lead.shard();
     this.lead = lead;
     this.expiry =
@@ -30,6 +37,7 @@ final class ExpiryDuty implements LeaderWork.Duty {
                         ? shard.pace().run(BackgroundWork.EXPIRY, () -> shard.readRows(query))
                         : shards.get(number).readRows(query),
                 command -> shard.pace().run(BackgroundWork.EXPIRY, () -> shard.write(command)),
+                passedMillis,
                 lead));
   }
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,6 +38,9 @@ public final class Maintenance {
 
   /** Whether a replica here lacked its state at the last check. */
   private volatile boolean lacksState;
+
+  private volatile Supplier<CompletionStage<Long>> passedMillis =
+      () -> CompletableFuture.completedStage(0L);
 
   private volatile @Nullable NodeScrub scrub;
 
@@ -85,7 +89,14 @@ public final class Maintenance {
         system,
         MaintenanceActor.create(
             new MaintenanceActor.Setup(
-                shared, shards, links, largeItems, this::raiseLevel, leaderWork, run)),
+                shared,
+                shards,
+                links,
+                largeItems,
+                this::raiseLevel,
+                leaderWork,
+                passedMillis,
+                run)),
         "troupe-maintenance",
         ShardingDispatcher.SELECTOR);
     SystemActors.start(
@@ -108,6 +119,15 @@ public final class Maintenance {
           "troupe-scan",
           ShardingDispatcher.IO);
     }
+  }
+
+  /**
+   * Has the keys of events expire only behind the projections. Call it before {@link #start}.
+   *
+   * @param millis gives a time of day before which the projections have passed all events
+   */
+  public void expireEventKeysBehind(Supplier<CompletionStage<Long>> millis) {
+    passedMillis = millis;
   }
 
   /** Call it for each new state of the ring group, after {@link #start}. */

@@ -18,6 +18,8 @@ import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -52,6 +54,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
    *
    * @param links by shard
    * @param raiseLevel raises the level of compatibility if that is possible
+   * @param passedMillis see {@link ReceiptExpiry.Setup}
    */
   record Setup(
       Shard.Shared shared,
@@ -60,6 +63,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
       LargeItems largeItems,
       Runnable raiseLevel,
       LeaderWork leaderWork,
+      Supplier<CompletionStage<Long>> passedMillis,
       NodeRun run) {}
 
   private final Setup setup;
@@ -84,7 +88,12 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     setup
         .leaderWork()
         .add(lead ->
-            new ExpiryDuty(lead, setup.shards(), setup.run(), ages.get(lead.shard().number())));
+            new ExpiryDuty(
+                lead,
+                setup.shards(),
+                setup.run(),
+                ages.get(lead.shard().number()),
+                setup.passedMillis()));
     this.leases = setup.shards().stream().map(LeaseExpiry::new).toList();
     timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
   }

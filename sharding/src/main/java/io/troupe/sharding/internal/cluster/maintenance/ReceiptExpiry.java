@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Has the receipts of one shard expire in one term of this node as its leader. A receipt goes when
  * its time has come by the wall clock, and the replica has had it for long enough by the monotonic
- * clock. The receipt of a send also needs the word of the sender's shard that the send is gone.
+ * clock. The receipt of a send also needs the word of the sender's shard that the send is gone. For
+ * the key of an event, time stands still at the oldest event that a projection has not passed.
  *
  * <p>A round goes through all receipts whose time has come, one page after the other. Those that
  * must stay are passed over, and the next round looks at them again. Not thread-safe.
@@ -41,12 +42,16 @@ final class ReceiptExpiry {
   /** After so long, a round goes on without a sender's shard. */
   private static final long ANSWER_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /** The least pause for each page with keys that projections hold, which may pile up for weeks. */
+  private static final Duration PAUSE_FOR_HELD_PAGE = Duration.ofSeconds(1);
+
   /**
    * The dependencies of this class.
    *
    * @param receipts those of this node's replica
    * @param read reads linearizably from the shard with a number
    * @param write writes to this shard
+   * @param passedMillis gives a time of day before which the projections have passed all events
    * @param executor runs tasks where {@link #tick} runs, one at a time
    */
   record Setup(
@@ -57,6 +62,7 @@ final class ReceiptExpiry {
       AgedOffsets aged,
       BiFunction<Integer, Query.Builder, CompletionStage<Reply>> read,
       Function<Command, CompletionStage<Reply>> write,
+      Supplier<CompletionStage<Long>> passedMillis,
       Executor executor) {}
 
   private final Setup setup;
@@ -113,7 +119,8 @@ final class ReceiptExpiry {
     private final ReadExpiring.Builder query =
         ReadExpiring.newBuilder()
             .setNow(setup.wallMillis().getAsLong())
-            .setUpToOffset(setup.aged().upTo());
+            .setUpToOffset(setup.aged().upTo())
+            .setEventKeysUntil(0);
 
     /** The shards that have not answered in this round, and are not waited for again. */
     private final Set<Integer> silent = new HashSet<>(asked);
@@ -122,12 +129,28 @@ final class ReceiptExpiry {
     private @Nullable OpenPage open;
 
     private boolean hasExpired;
+    private boolean hasAskedProjections;
+    private int heldPages;
 
     private void readPage() {
-
       then(
           setup.read().apply(setup.shard(), Query.newBuilder().setExpiring(query)),
-          reply -> askSenders(reply.getExpiring()));
+          reply -> onPage(reply.getExpiring()));
+    }
+
+    private void onPage(ExpiringReceipts found) {
+      if (found.getHoldsEventKeys() && !hasAskedProjections) {
+        hasAskedProjections = true;
+        then(
+            setup.passedMillis().get(),
+            millis -> {
+              query.setEventKeysUntil(millis);
+              readPage();
+            });
+      } else {
+        heldPages += found.getHoldsEventKeys() ? 1 : 0;
+        askSenders(found);
+      }
     }
 
     private void askSenders(ExpiringReceipts found) {
@@ -203,7 +226,7 @@ final class ReceiptExpiry {
       }
     }
 
-    private void then(CompletionStage<Reply> request, Consumer<Reply> next) {
+    private <T> void then(CompletionStage<T> request, Consumer<T> next) {
       request.whenCompleteAsync(
           (reply, failure) -> {
             if (failure == null) {
@@ -219,7 +242,9 @@ final class ReceiptExpiry {
     private void end() {
       round = null;
       pause = hasExpired ? PAUSES.first() : PAUSES.after(pause);
-      nextRoundNanos = setup.nanos().getAsLong() + pause.toNanos();
+      nextRoundNanos =
+          setup.nanos().getAsLong()
+              + Math.max(pause.toNanos(), heldPages * PAUSE_FOR_HELD_PAGE.toNanos());
     }
   }
 

@@ -30,12 +30,14 @@ public final class ReplicaLink {
    * @param hasSpaceToFree whether it has space to free or filters to fill; each {@code FreeSpace}
    *     query takes a step
    * @param hasErasedEvents whether events of an erased id are still in the database
+   * @param hasKeptEvents whether it keeps deleted events for projections
    * @param hasChanged whether it has applied commands after its last checkpoint
    * @param checkpointIndex the place of that checkpoint in the log; 0 if there was none
    */
   public record Status(
       boolean hasSpaceToFree,
       boolean hasErasedEvents,
+      boolean hasKeptEvents,
       boolean hasChanged,
       long checkpointIndex,
       long checkpointDigest) {}
@@ -64,7 +66,7 @@ public final class ReplicaLink {
   private final EntityHolds entityHolds;
   private final FrozenCuts cuts = new FrozenCuts();
   private final LeaderPromises promises = new LeaderPromises();
-  private volatile Status status = new Status(false, false, false, 0, 0);
+  private volatile Status status = new Status(false, false, false, false, 0, 0);
   private volatile @Nullable Consumer<ChangedTopics> watcher;
 
   /** One for each entity type, while this node leads the shard. */

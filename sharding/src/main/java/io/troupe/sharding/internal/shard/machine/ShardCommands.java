@@ -79,6 +79,10 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
             delete.getActor(),
             parts.events.delete(delete));
       }
+      case RELEASE_DELETIONS -> {
+        parts.purge.wake();
+        yield parts.events.release(command.getReleaseDeletions());
+      }
       case COPY_EVENTS -> {
         parts.purge.wake();
         yield apply(command.getCopyEvents());
@@ -251,6 +255,7 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
       case LOAD -> parts.loading.status();
       case ERASE -> parts.erasedIds.repeated(command.getErase());
       case DROP_DELIVERY -> DROPPED;
+      case RELEASE_DELETIONS -> Replies.DONE;
       case APPEND, SAVE_SNAPSHOT, CHANGE_STATE, COPY_EVENTS, MEND, HOLD_ENTITY -> Replies.DONE;
       case DELETE_EVENTS, DELETE_SNAPSHOTS, ERASE_ENTITY, REMEMBER, CLAIM_TYPE -> Replies.DONE;
       case WRITE_ROWS, IMPORT_ROWS, END_ATTEMPTS, EXPIRE_RECEIPTS, PAUSE_CALLS -> Replies.DONE;

@@ -111,6 +111,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         new ReplicaLink.Status(
             applied > 0 && hasSpaceToFree(), // without a state, its leader would be asked
             parts.erasedEvents.hasWork(),
+            !parts.events.kept().isEmpty(),
             parts.digest.hasChanged(),
             parts.digest.checkpointIndex(),
             parts.digest.checkpointDigest()));

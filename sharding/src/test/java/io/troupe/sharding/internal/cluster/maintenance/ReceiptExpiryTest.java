@@ -68,6 +68,7 @@ class ReceiptExpiryTest {
   private AgedOffsets aged;
   private long nanos = Long.MAX_VALUE - ofMinutes(5).toNanos(); // overflows
   private long wallMillis = TIME;
+  private long passedMillis;
   private boolean isLeader = true;
   private boolean losesWrites;
   private long requests;
@@ -112,6 +113,7 @@ class ReceiptExpiryTest {
             aged,
             this::read,
             this::write,
+            () -> CompletableFuture.completedStage(passedMillis),
             tasks::add));
   }
 
@@ -215,6 +217,22 @@ class ReceiptExpiryTest {
     assertThat(reads).isEqualTo(2);
     assertThat(written).hasSize(2);
     ask("short", wallMillis);
+  }
+
+  @Test
+  void the_key_of_an_event_stays_until_the_projections_have_passed_its_time_and_others_go() {
+    String ofEvent = "total|AAAAAAAAAAAAAAAAAAAAAA-_#2";
+    passedMillis = wallMillis;
+    ask(ofEvent, SOON);
+    ask("order|17", SOON + 1_000);
+
+    pass(ofHours(1));
+    assertThat(stateOf(receiver, BOB, given(ofEvent)).getIsUsed()).isTrue();
+    assertThat(receipts()).isEqualTo(1);
+    passedMillis = wallMillis;
+    pass(ofMinutes(2));
+
+    assertThat(receipts()).isZero();
   }
 
   @Test

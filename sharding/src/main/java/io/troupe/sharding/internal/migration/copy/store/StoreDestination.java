@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.migration.copy.core.Destination;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
@@ -269,10 +270,10 @@ public final class StoreDestination implements Destination {
 
   private void deleteEvents(String id, long to) {
     if (store.describe(id).getDeletedTo() < to) {
-      store.write(
-          id,
-          Command.newBuilder()
-              .setDeleteEvents(DeleteEvents.newBuilder().setPersistenceId(id).setTo(to)));
+      boolean keeps = store.shards().of(id).supports(Feature.RETENTION_FOR_PROJECTIONS);
+      DeleteEvents.Builder delete =
+          DeleteEvents.newBuilder().setPersistenceId(id).setTo(to).setKeepsForProjections(keeps);
+      store.write(id, Command.newBuilder().setDeleteEvents(delete));
     }
   }
 

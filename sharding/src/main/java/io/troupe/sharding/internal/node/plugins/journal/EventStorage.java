@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.node.plugins.journal;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.internal.pekko.JournalAdapters;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
@@ -147,7 +148,8 @@ public final class EventStorage {
         DeleteEvents.newBuilder()
             .setPersistenceId(id)
             .setTo(toSequenceNr)
-            .setRun(plugins.run().id());
+            .setRun(plugins.run().id())
+            .setKeepsForProjections(plugins.shards().supports(Feature.RETENTION_FOR_PROJECTIONS));
     CompletionStage<Done> deleted =
         pending.nowOrAfter(
             id,

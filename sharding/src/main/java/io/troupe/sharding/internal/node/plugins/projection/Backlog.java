@@ -49,24 +49,31 @@ public record Backlog(
   /** Does the same. A long backlog is counted as background work, and only while there is time. */
   public static CompletionStage<Backlog> read(
       Shards shards, Position position, BooleanSupplier hasTime) {
-    Offset offset = (Offset) StoredOffsets.of(position).orElse(Offset.noOffset());
-    Feed feed = position.getFeed();
-    CompletionStage<Long> after =
-        feed.hasTag() && !feed.getOfStates() && CopiedOffsets.mayBeOfOtherJournal(offset)
-            ? CopiedOffsets.read(shards)
-                .thenApply(it ->
-                    CopiedOffsets.translate(CopiedOffsets.journalsIn(it), feed.getTag(), offset))
-            : CompletableFuture.completedStage(Math.max(0, position.getSequence()));
-    return after
+    return startOf(shards, position)
         .thenCompose(start ->
             Stages.all(shards.all().stream().map(it -> count(it, position, start, hasTime))))
         .thenApply(all -> all.stream().reduce(Backlog::plus).orElseThrow());
   }
 
+  /** Returns the offset of this store after which the backlog of a position begins. */
+  static CompletionStage<Long> startOf(Shards shards, Position position) {
+    Offset offset = (Offset) StoredOffsets.of(position).orElse(Offset.noOffset());
+    Feed feed = position.getFeed();
+    return feed.hasTag() && !feed.getOfStates() && CopiedOffsets.mayBeOfOtherJournal(offset)
+        ? CopiedOffsets.read(shards)
+            .thenApply(
+                it -> CopiedOffsets.translate(CopiedOffsets.journalsIn(it), feed.getTag(), offset))
+        : CompletableFuture.completedStage(Math.max(0, position.getSequence()));
+  }
+
+  /** Reads a few small pages of a shard, up to the first that has anything. */
+  static CompletionStage<Backlog> readFirst(Shard shard, Position position, long after) {
+    return read(shard, position, after, ITEMS_OF_FIRST_PAGE, MAX_EMPTY_PAGES);
+  }
+
   private static CompletionStage<Backlog> count(
       Shard shard, Position position, long after, BooleanSupplier hasTime) {
-    CompletionStage<Backlog> first =
-        read(shard, position, after, ITEMS_OF_FIRST_PAGE, MAX_EMPTY_PAGES);
+    CompletionStage<Backlog> first = readFirst(shard, position, after);
     Supplier<CompletionStage<Backlog>> more =
         () ->
             hasTime.getAsBoolean()
@@ -85,6 +92,7 @@ public record Backlog(
         ReadByOffset.newBuilder()
             .setAfter(after)
             .setTo(Long.MAX_VALUE)
+            .setIsForProjection(true)
             .setOfStates(feed.getOfStates());
     if (feed.hasTag()) {
       which.setTag(feed.getTag());
@@ -129,7 +137,7 @@ public record Backlog(
     }
   }
 
-  private Backlog plus(Backlog other) {
+  Backlog plus(Backlog other) {
     return new Backlog(
         count + other.count,
         isComplete && other.isComplete,

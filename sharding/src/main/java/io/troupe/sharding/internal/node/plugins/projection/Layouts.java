@@ -50,6 +50,7 @@ public record Layouts(Positions positions) {
         Position.newBuilder()
             .setGeneration(layout.getGeneration())
             .setIsPaused(layout.getIsPaused())
+            .setUsesEventKeys(layout.getUsesEventKeys())
             .addAllAhead(runsAbove(lowest, handled, min, end));
     if (lowest > 0) {
       first.setSequence(lowest);
@@ -185,6 +186,7 @@ public record Layouts(Positions positions) {
         .setGeneration(old.getGeneration() + 1)
         .addAllHandled(runsAbove(0, handled, 0, SLICES))
         .setIsPaused(ends.stream().anyMatch(end -> end.position().getIsPaused()))
+        .setUsesEventKeys(ends.stream().anyMatch(end -> end.position().getUsesEventKeys()))
         .build();
   }
 

@@ -140,6 +140,20 @@ public record Positions(ProjectionStates states, Steps steps) {
   private CompletionStage<List<Read>> list(
       Optional<String> name, Predicate<Shard> which, boolean mayBeStale) {
     String prefix = OwnStates.PROJECTIONS + name.map(it -> Slot.requireName(it) + "|").orElse("");
+    return ids(prefix, which, mayBeStale)
+        .thenCompose(ids ->
+            Stages.all(
+                ids.stream()
+                    .flatMap(id -> Slot.ofId(id).stream())
+                    .sorted(
+                        Comparator.comparing(Slot::name)
+                            .thenComparingInt(slot -> slot.key().length())
+                            .thenComparing(Slot::key))
+                    .map(this::read)));
+  }
+
+  /** Returns the persistence ids of positions and layouts that begin with a prefix. */
+  CompletionStage<List<String>> ids(String prefix, Predicate<Shard> which, boolean mayBeStale) {
     return states
         .access()
         .open()
@@ -149,15 +163,6 @@ public record Positions(ProjectionStates states, Steps steps) {
                     .filter(which)
                     .map(it ->
                         ProjectionStates.ids(it, mayBeStale, prefix, prefix, new ArrayList<>()))))
-        .thenCompose(ids ->
-            Stages.all(
-                ids.stream()
-                    .flatMap(List::stream)
-                    .flatMap(id -> Slot.ofId(id).stream())
-                    .sorted(
-                        Comparator.comparing(Slot::name)
-                            .thenComparingInt(slot -> slot.key().length())
-                            .thenComparing(Slot::key))
-                    .map(this::read)));
+        .thenApply(ids -> ids.stream().flatMap(List::stream).toList());
   }
 }

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.Topics;
+import io.troupe.sharding.spi.ProjectionReads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -92,8 +93,19 @@ final class ShardQueries {
    * @param isLive whether it goes on with what comes
    */
   Source<Item, NotUsed> byOffset(Selection selection, long after, boolean isLive) {
+    return Source.fromMaterializer(
+            (_, attributes) -> {
+              boolean isForProjection = attributes.getAttribute(ProjectionReads.class).isPresent();
+              return byOffset(selection, after, isLive, isForProjection);
+            })
+        .mapMaterializedValue(_ -> NotUsed.getInstance());
+  }
+
+  private Source<Item, NotUsed> byOffset(
+      Selection selection, long after, boolean isLive, boolean isForProjection) {
     return withShards(shards -> {
-      ReadByOffset which = selection.query();
+      ReadByOffset which =
+          selection.query().toBuilder().setIsForProjection(isForProjection).build();
       return isLive
           ? live.subscribed(
               shards.all(),

@@ -88,13 +88,14 @@ final class ChangePage {
   }
 
   private Optional<Long> addHistory(String id, ChangeRecord change, long from) {
-    StreamRecord stream = state.require(keys.stream(id), StreamRecord.parser());
+    StreamGroup.Member stream =
+        StreamGroup.Member.of(id, state.require(keys.stream(id), StreamRecord.parser()));
     if (from > 0) {
-      return page.addHistory(StreamGroup.Member.of(id, stream), from);
+      return page.addHistory(stream, from);
     }
     long inLastGeneration = change.getHighestBefore() + 1;
     return page.addHistory(
-        StreamGroup.Member.of(id, stream),
+        stream,
         change.getHistoryIn() == base
             ? inLastGeneration
             : firstAfterBase(stream, inLastGeneration));
@@ -106,8 +107,8 @@ final class ChangePage {
    *
    * @param known all events from this number on are newer
    */
-  private long firstAfterBase(StreamRecord stream, long known) {
-    long low = stream.getDeletedTo() + 1;
+  private long firstAfterBase(StreamGroup.Member stream, long known) {
+    long low = page.leftOutTo(stream) + 1;
     long high = known;
     long step = 1;
     while (low < high) {
@@ -123,10 +124,10 @@ final class ChangePage {
   }
 
   /** Sequence numbers have gaps, so this tells of the first event from a number on. */
-  private boolean isAfterBase(StreamRecord stream, long number) {
+  private boolean isAfterBase(StreamGroup.Member stream, long number) {
     Entry event =
         state
-            .first(keys.event(stream.getNumber(), number), keys.events(stream.getNumber()))
+            .first(keys.event(stream.number(), number), keys.events(stream.number()))
             .orElseThrow(() -> state.missing("an event"));
     return Overlay.parse(event.value(), EventRecord.parser()).getOffset() > baseOffset;
   }

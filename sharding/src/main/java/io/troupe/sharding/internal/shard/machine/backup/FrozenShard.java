@@ -56,7 +56,7 @@ final class FrozenShard {
     Optional<Long> baseOffset = request.hasBase() ? offsetAt(request.getBase()) : Optional.empty();
     CutPage.Builder page = CutPage.newBuilder();
     if (request.hasFrom()) {
-      RecordPage records = new RecordPage(keys, this, page);
+      RecordPage records = new RecordPage(keys, this, page, request.getWithKeptEvents());
       DecisionPage decisions = new DecisionPage(keys, this, records, request);
       if (DecisionPage.includes(request.getFrom().getSection())) {
         decisions.addAll();

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.restore.Batch;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
@@ -18,6 +19,7 @@ import io.troupe.sharding.internal.shard.machine.purge.DeletedEventsPurge;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.Events;
+import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
 import io.troupe.sharding.internal.shard.machine.records.StateIndex;
 import io.troupe.sharding.internal.shard.machine.records.Streams;
@@ -48,6 +50,7 @@ public final class LoadedRecords {
   private final Streams streams;
   private final ShardRows rows;
   private final LeftOutDecisions leftOut;
+  private boolean keepsDeletedEvents;
 
   public LoadedRecords(
       ShardKeys keys,
@@ -72,6 +75,11 @@ public final class LoadedRecords {
     this.purge = purge;
     this.streams = streams;
     this.rows = rows;
+  }
+
+  /** Takes what the beginning of the restore has decided for all replicas and all its attempts. */
+  void follow(LoadStatus status) {
+    keepsDeletedEvents = status.getKeepsDeletedEvents();
   }
 
   /** Stores and counts the records of a batch that come next; none if earlier ones are missing. */
@@ -118,17 +126,22 @@ public final class LoadedRecords {
             .setDeletedTo(Math.max(before.getDeletedTo(), history.getDeletedTo()))
             .setIsCut(isCut)
             .setIsCutRestored(isCut);
+    boolean keeps = keepsDeletedEvents && history.hasKeptAfter();
+    long goneTo =
+        Math.max(
+            KeptEvents.goneTo(before), keeps ? history.getKeptAfter() : history.getDeletedTo());
+    KeptEvents.keepAfter(goneTo, stream);
     if (before.getNumber() == 0) {
       stream.setNumber(counters.nextStream());
       overlay.put(keys.name(stream.getNumber()), id.getBytes(UTF_8));
-    } else if (stream.getDeletedTo() > before.getDeletedTo()) {
+    } else if (goneTo > KeptEvents.goneTo(before)) {
       events.leaveToPurge(before);
       purge.wake();
     }
     byte[] ofType = keys.ofType(EntityTypes.of(id));
     for (EventRecord record : history.getEventsList()) {
       long number = record.getEvent().getSequenceNr();
-      if (number > stream.getDeletedTo()) {
+      if (number > goneTo) {
         OffsetIndex.Position position =
             new OffsetIndex.Position(record.getOffset(), stream.getNumber(), number);
         overlay.put(keys.event(stream.getNumber(), number), record);
@@ -145,6 +158,7 @@ public final class LoadedRecords {
     StreamRecord after = stream.build();
     digest.add(after);
     streams.put(id, after);
+    events.kept().add(after);
   }
 
   private void load(SavedSnapshot saved, boolean replacesNothing) {

@@ -26,7 +26,8 @@ import troupe.shaded.protobuf.ByteString;
 
 /**
  * Fills one page with the records of a frozen shard. Deleted events are passed over, whether this
- * replica has removed them or not, so all replicas give the same pages.
+ * replica has removed them or not, so all replicas give the same pages. A backup also gets the
+ * deleted events that are kept for projections.
  */
 final class RecordPage {
   /** A page ends with the record that reaches this size. */
@@ -36,9 +37,11 @@ final class RecordPage {
   private final RowKeys rowKeys;
   private final FrozenShard state;
   private final CutPage.Builder page;
+  private final boolean withKeptEvents;
   private long bytes;
 
-  RecordPage(ShardKeys keys, FrozenShard state, CutPage.Builder page) {
+  RecordPage(ShardKeys keys, FrozenShard state, CutPage.Builder page, boolean withKeptEvents) {
+    this.withKeptEvents = withKeptEvents;
     this.keys = keys;
     this.rowKeys = new RowKeys(keys);
     this.state = state;
@@ -178,7 +181,10 @@ final class RecordPage {
             .setHighest(stream.newest())
             .setDeletedTo(stream.deletedTo())
             .setIsCut(stream.isCut());
-    long[] last = {Math.max(from - 1, stream.deletedTo())};
+    if (leftOutTo(stream) < stream.deletedTo()) {
+      history.setKeptAfter(leftOutTo(stream));
+    }
+    long[] last = {Math.max(from - 1, leftOutTo(stream))};
     long[] historyBytes = {0};
     boolean[] isCutShort = {false};
     byte[] prefix = keys.events(stream.number());
@@ -211,6 +217,11 @@ final class RecordPage {
     }
     add(BackupRecord.newBuilder().setHistory(history));
     return isCutShort[0] ? Optional.of(last[0] + 1) : Optional.empty();
+  }
+
+  /** Returns the sequence number up to which no page has a stream's events. */
+  long leftOutTo(StreamGroup.Member stream) {
+    return withKeptEvents ? stream.goneTo() : stream.deletedTo();
   }
 
   void addSnapshot(String id, Snapshot snapshot) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine.backup;
 import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
@@ -28,11 +29,16 @@ final class StreamGroup {
   /** About how many bytes of memory a stream takes beyond its id. */
   private static final int STREAM_BYTES = 150;
 
-  /** The part of a {@link StreamRecord} that a backup needs. */
-  record Member(String id, long number, long newest, long deletedTo, boolean isCut) {
+  /** The part of a {@link StreamRecord} that a backup needs. See {@link KeptEvents#goneTo}. */
+  record Member(String id, long number, long newest, long deletedTo, long goneTo, boolean isCut) {
     static Member of(String id, StreamRecord stream) {
       return new Member(
-          id, stream.getNumber(), stream.getNewest(), stream.getDeletedTo(), stream.getIsCut());
+          id,
+          stream.getNumber(),
+          stream.getNewest(),
+          stream.getDeletedTo(),
+          KeptEvents.goneTo(stream),
+          stream.getIsCut());
     }
   }
 

@@ -4,6 +4,7 @@ import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.Events;
+import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
@@ -84,12 +85,12 @@ public final class DeletedEventsPurge {
     for (Work work : pending) {
       nextStream = work.stream();
       String id = events.persistenceIdOf(work.stream());
-      long deletedTo = events.stream(id).getDeletedTo();
+      long goneTo = KeptEvents.goneTo(events.stream(id));
       long purgedTo = work.purgedTo();
-      if (purgedTo < deletedTo && removed.hasRoom()) {
-        purgedTo = remove(id, work.stream(), purgedTo, deletedTo, removed);
+      if (purgedTo < goneTo && removed.hasRoom()) {
+        purgedTo = remove(id, work.stream(), purgedTo, goneTo, removed);
       }
-      if (purgedTo < deletedTo) {
+      if (purgedTo < goneTo) {
         overlay.putLongs(keys.purged(work.stream()), purgedTo);
         break;
       }

@@ -63,6 +63,7 @@ public final class CommandTraits {
       case DELETE_EVENTS, DELETE_SNAPSHOTS, ERASE, ERASE_ENTITY -> CHANGES_RECORDS;
       case END_ATTEMPTS, DROP_DELIVERY, EXPIRE_RECEIPTS, KEEP_VIEWS, DROP_VIEW -> CHANGES_RECORDS;
       case REMEMBER, INDEX_STATES, HOLD_ENTITY, BODY_NOT_SET -> CHANGES_RECORDS;
+      case RELEASE_DELETIONS -> CHANGES_RECORDS;
       case CLAIM, CLAIM_TYPE, CUT_STEP -> KEEPS_RECORDS;
       case PASS_OFFSET ->
           command.getPassOffset().getReserveAt() == 0
@@ -124,6 +125,7 @@ public final class CommandTraits {
           command.getCopyEvents().getPartsList().stream()
               .anyMatch(it -> isErased.test(it.getAppend().getPersistenceId()));
       case PART, LOAD, REMEMBER, EXPIRE_RECEIPTS, KEEP_VIEWS, DROP_VIEW, INDEX_STATES -> false;
+      case RELEASE_DELETIONS -> false;
       case CLAIM_TYPE, CUT_STEP, PASS_OFFSET, PAUSE_CALLS, SEAL -> false;
       case PREFACE, CHECKPOINT, DIGEST_REPORT, BODY_NOT_SET -> false;
     };

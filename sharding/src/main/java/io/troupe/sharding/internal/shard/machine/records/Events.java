@@ -13,6 +13,8 @@ import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Guest;
+import io.troupe.sharding.internal.proto.store.KeptDeletion;
+import io.troupe.sharding.internal.proto.store.KeptDeletions;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
@@ -48,6 +50,7 @@ public final class Events {
   private final RecentChanges recent;
   private final ChangeIndex changes;
   private final TypeOwners owners;
+  private final KeptEvents kept;
 
   /** Saves each new entity a read of the database. */
   private boolean hasErasedIds;
@@ -70,17 +73,23 @@ public final class Events {
     this.counters = counters;
     this.offsetIndex = offsetIndex;
     this.owners = new TypeOwners(keys, overlay, digest);
+    this.kept = new KeptEvents(keys, overlay);
   }
 
   /** Takes from the database what is kept in memory, too. */
   public void read() {
     owners.read();
+    kept.read();
     hasErasedIds = overlay.firstKey(keys.erasedIds(), keys.erasedIds()).isPresent();
   }
 
   /** Returns what is known of a persistence id; number 0 if it never had an event. */
   public StreamRecord stream(String persistenceId) {
     return streams.get(persistenceId);
+  }
+
+  public KeptEvents kept() {
+    return kept;
   }
 
   public Reply claim(ClaimType claim) {
@@ -435,7 +444,10 @@ public final class Events {
     return true;
   }
 
-  /** Deletes at once for every reader; {@code DeletedEventsPurge} frees the space. */
+  /**
+   * Deletes at once for every reader, except that projections can read {@link KeptEvents} until
+   * their {@link #release}. {@code DeletedEventsPurge} then frees the space.
+   */
   public Reply delete(DeleteEvents delete) {
     if (delete.getIsStart() // an import, which the claim of a type does not keep out
         ? isOther(delete.getRun(), stream(delete.getPersistenceId()).getClaimedBy())
@@ -448,22 +460,48 @@ public final class Events {
     }
     long to = Math.min(delete.getTo(), stream.getNewest());
     if (to > stream.getDeletedTo()) {
-      leaveToPurge(stream);
       String id = delete.getPersistenceId();
       // An entity deletes only events that its snapshot stands for, so a build must find one again.
       boolean isRetention = delete.getRun() != 0 && delete.getActor() == 0;
-      put(id, changing(id, stream).setDeletedTo(to).setIsCut(stream.getIsCut() && !isRetention));
+      StreamRecord.Builder next =
+          changing(id, stream).setDeletedTo(to).setIsCut(stream.getIsCut() && !isRetention);
+      if (delete.getKeepsForProjections() || stream.hasKeptAfter()) {
+        kept.add(next.setKeptAfter(KeptEvents.goneTo(stream)).build());
+      } else {
+        leaveToPurge(stream);
+      }
+      put(id, next);
     }
     return Replies.DONE;
   }
 
   /**
-   * Has {@code DeletedEventsPurge} look at a stream. Call it before more of its events are deleted.
+   * Lets the events of some deletions go. An increment need not tell of that: a restored store
+   * releases them again.
    */
+  public Reply release(KeptDeletions released) {
+    for (KeptDeletion deletion : released.getDeletionsList()) {
+      overlay
+          .get(keys.name(deletion.getStream())) // absent if the id is erased
+          .ifPresent(name -> release(nameIn(name), deletion.getTo()));
+    }
+    kept.remove(released);
+    return Replies.DONE;
+  }
+
+  private void release(String id, long to) {
+    StreamRecord stream = stream(id);
+    if (to > KeptEvents.goneTo(stream)) {
+      leaveToPurge(stream);
+      put(id, KeptEvents.keepAfter(to, stream.toBuilder()));
+    }
+  }
+
+  /** Has {@code DeletedEventsPurge} look at a stream. Call it before more of its events go. */
   public void leaveToPurge(StreamRecord stream) {
     byte[] purged = keys.purged(stream.getNumber());
     if (overlay.get(purged).isEmpty()) {
-      overlay.putLongs(purged, stream.getDeletedTo());
+      overlay.putLongs(purged, KeptEvents.goneTo(stream));
     }
   }
 
@@ -478,7 +516,7 @@ public final class Events {
 
   /** Deletes all events of a stream, and gives it a higher number. */
   void skipTo(String id, StreamRecord stream, long highest, long copiedFrom) {
-    if (stream.getNewest() > stream.getDeletedTo()) {
+    if (stream.getNewest() > KeptEvents.goneTo(stream)) {
       leaveToPurge(stream);
     }
     put(
@@ -486,6 +524,7 @@ public final class Events {
         numbered(id, stream)
             .setNewest(highest)
             .setDeletedTo(highest)
+            .clearKeptAfter()
             .setCopiedFrom(copiedFrom)
             .clearGuests());
     recent.addId(counters.nextOffset(0));

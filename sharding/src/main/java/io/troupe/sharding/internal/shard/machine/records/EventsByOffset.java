@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine.records;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.shard.machine.records.OffsetIndex.Position;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
@@ -130,9 +131,11 @@ final class EventsByOffset {
     if (streams.size() < MANY_STREAMS) {
       return;
     }
-    if (!hasSoughtDeletions) { // a deleted event stays only while its stream waits for a purge
+    if (!hasSoughtDeletions) { // a deleted event stays only while it is kept, or awaits a purge
       hasSoughtDeletions = true;
-      mayMeetDeleted = overlay.firstKey(keys.allPurged(), keys.allPurged()).isPresent();
+      mayMeetDeleted =
+          (!query.getIsForProjection() && !events.kept().isEmpty())
+              || overlay.firstKey(keys.allPurged(), keys.allPurged()).isPresent();
     }
     if (!overlay.hasChanges(keys.allNames())) {
       SortedReads stored =
@@ -163,7 +166,11 @@ final class EventsByOffset {
   private boolean isPassedOver(Position position) {
     Optional<String> id = nameOf(position);
     return id.isEmpty()
-        || (mayMeetDeleted && position.number() <= events.stream(id.get()).getDeletedTo());
+        || (mayMeetDeleted && position.number() <= hiddenTo(events.stream(id.get())));
+  }
+
+  private long hiddenTo(StreamRecord stream) {
+    return query.getIsForProjection() ? KeptEvents.goneTo(stream) : stream.getDeletedTo();
   }
 
   private byte[] keyOf(Position position) {

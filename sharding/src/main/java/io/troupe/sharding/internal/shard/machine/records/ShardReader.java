@@ -89,6 +89,7 @@ public final class ShardReader {
       case STATE -> reply(state(query.getState().getPersistenceId(), page));
       case REMEMBERED -> reply(remembered(query.getRemembered(), page));
       case NEWEST -> newest(query.getNewest());
+      case KEPT_DELETIONS -> Reply.newBuilder().setKeptDeletions(events.kept().list()).build();
       case STATE_IDS -> reply(stateIds(query.getStateIds(), page));
       case MEND_STATUS -> {
         String id = query.getMendStatus().getPersistenceId();

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.sharding.spi.DerivedKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -231,7 +232,11 @@ final class ExpiryIndex {
           BatchId id =
               BatchId.newBuilder().setSecond(second).setNumber(ShardKeys.lastLong(key)).build();
           ReceiptBatch batch = Overlay.parse(value, ReceiptBatch.parser());
-          if (addAll(batch, query.getUpToOffset(), answer, sends)) {
+          if (query.hasEventKeysUntil()
+              && second >= query.getEventKeysUntil() / MILLIS_IN_SECOND
+              && batch.getReceiptsList().stream().anyMatch(this::mayBeOfEvent)) {
+            answer.setHoldsEventKeys(true);
+          } else if (addAll(batch, query.getUpToOffset(), answer, sends)) {
             answer.addBatches(id);
           }
           seen[0] += batch.getReceiptsCount();
@@ -242,6 +247,11 @@ final class ExpiryIndex {
         });
     sends.values().forEach(answer::addSends);
     return answer.build();
+  }
+
+  private boolean mayBeOfEvent(ListedReceipt listed) {
+    return DerivedKeys.hasTheForm(
+        RowKeys.entityKeyIn(keys.receipt(listed.getKey())).getKey().getGiven());
   }
 
   /** Returns whether the batch has a receipt up to the offset. */

@@ -96,6 +96,9 @@ public final class Digest {
     add(stream.getTerm());
     add(stream.getTermShard());
     add(stream.getChangedIn());
+    if (stream.hasKeptAfter()) {
+      add(stream.getKeptAfter());
+    }
   }
 
   private void add(long number) {

@@ -132,6 +132,16 @@ public record ShardKeys(int shard) {
     return of('x', 0).array();
   }
 
+  /** A KeptDeletion. */
+  public byte[] keptDeletion(long offset, long to) {
+    return of('Y', 2 * Long.BYTES).putLong(offset).putLong(to).array();
+  }
+
+  /** Returns the prefix of the keys of {@link #keptDeletion}. */
+  public byte[] allKeptDeletions() {
+    return of('Y', 0).array();
+  }
+
   /** Returns the prefix of the keys of {@link #name}. */
   public byte[] allNames() {
     return of('n', 0).array();

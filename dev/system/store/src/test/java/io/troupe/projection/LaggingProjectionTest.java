@@ -1,0 +1,290 @@
+package io.troupe.projection;
+
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.Jobs;
+import io.troupe.rig.Rig;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.sharding.ring.Finding;
+import io.troupe.sharding.spi.ProjectionSlot;
+import io.troupe.sharding.spi.ProjectionStatus.State;
+import io.troupe.sharding.spi.StoredProjections;
+import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.testkit.multijvm.Waiting;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.projection.Projection;
+import org.apache.pekko.projection.ProjectionId;
+import org.apache.pekko.projection.eventsourced.EventEnvelope;
+import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
+import org.apache.pekko.projection.javadsl.Handler;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The store keeps the events and the keys that a projection has not passed, and no others. */
+@Tag("full")
+class LaggingProjectionTest {
+  private final Seen seen = new Seen();
+
+  @TempDir Path directory;
+
+  private TestCluster onTestClock() {
+    return TestCluster.in(directory)
+        .size(1)
+        .at(Instant.parse("2030-01-31T09:00:00Z"))
+        .settings(ConfigFactory.parseResources("projection.conf"))
+        .onStart(Cart::init)
+        .onStart(Item::init)
+        .onStart(Meter::init)
+        .start();
+  }
+
+  private Rig.Builder rig(String name) {
+    return Rig.of(1, directory.resolve(name))
+        .settings(ConfigFactory.parseResources("projection.conf"))
+        .onStart(Meter::init);
+  }
+
+  private static void run(ActorSystem<?> system, Projection<?> projection) {
+    String name = projection.projectionId().name();
+    ProjectionWorkers.get(system).init(name, 1, _ -> projection);
+    Seen.await(system, name, it -> it.state() == State.RUNNING);
+  }
+
+  private static Projection<?> ofTag(ActorSystem<?> system, String name, String tag, Seen seen) {
+    return ReplicatedProjection.atLeastOnce(
+        ProjectionId.of(name, "all"), Seen.tagged(system, tag), seen::handler);
+  }
+
+  private static void each(
+      ActorSystem<?> system, String name, Function<ProjectionSlot, CompletionStage<?>> change) {
+    Waiting.get(new StoredProjections(system).slots(name))
+        .forEach(it -> Waiting.get(change.apply(it)));
+  }
+
+  private static CompletionStage<Done> count(
+      ActorSystem<?> system, EventEnvelope<Cart.Added> envelope) {
+    Cart.Added added = envelope.event();
+    return ReplicatedSharding.get(system)
+        .entityRefOnce(Item.TYPE, added.item(), EventKeys.of("another name", envelope))
+        .ask(replyTo -> new Item.Count(added.quantity(), replyTo), Waiting.PATIENCE);
+  }
+
+  private static long receipts(ActorSystem<?> system) {
+    return Waiting.get(StoreNode.get(system).shards().open()).all().stream()
+        .mapToLong(it -> it.link().receipts().count())
+        .sum();
+  }
+
+  private static List<Finding> findings(ActorSystem<?> system) {
+    return ShardingAdmin.get(system).health().orElseThrow().findings().stream()
+        .filter(it -> it.code().equals("projection-holds-disk"))
+        .toList();
+  }
+
+  private static void awaitNothingKept(ActorSystem<?> system) {
+    Waiting.untilAsserted(() ->
+        assertThat(Waiting.get(StoreNode.get(system).shards().open()).all())
+            .noneMatch(it -> it.link().status().hasKeptEvents()));
+  }
+
+  @Test
+  void a_paused_projection_gets_deleted_events_and_is_named_until_it_has_passed_them() {
+    try (TestCluster cluster = onTestClock()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      run(system, seen.byTag(system, "gas"));
+      Meter.add(system, "gas", 1, 5);
+      seen.awaitOnce(1, 5);
+      each(system, "gas", ProjectionSlot::pause);
+      Meter.add(system, "gas", 6, 20);
+      cluster.timePasses(ofHours(2));
+      Waiting.untilAsserted(() -> assertThat(findings(system)).isNotEmpty());
+      assertThat(Meter.queried(system, "gas")).containsExactly(16L, 17L, 18L, 19L, 20L);
+
+      each(system, "gas", ProjectionSlot::resume);
+
+      Seen.awaitCaughtUp(system, "gas");
+      seen.awaitOnce(1, 20);
+      awaitNothingKept(system);
+      Waiting.untilAsserted(() -> assertThat(findings(system)).isEmpty());
+      Seen later = new Seen();
+      run(system, ofTag(system, "later", "gas", later));
+      later.awaitOnce(16, 20);
+    }
+  }
+
+  @Test
+  void new_ranges_of_a_projection_without_an_offset_get_deleted_events() {
+    try (TestCluster cluster = onTestClock()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Waiting.get(new StoredProjections(system).ranges("sliced", 2));
+      Meter.add(system, "gas", 1, 20);
+      Waiting.get(ProjectionWorkers.get(system).changeRanges("sliced", 3));
+      cluster.timePasses(ofHours(2));
+      Waiting.untilAsserted(() -> assertThat(findings(system)).isNotEmpty());
+
+      ProjectionWorkers.get(system)
+          .initBySlices(
+              "sliced",
+              2,
+              range ->
+                  ReplicatedProjection.atLeastOnce(
+                      range.id(),
+                      EventSourcedProvider.<Cart.Added>eventsBySlices(
+                          system,
+                          ReplicatedReadJournal.IDENTIFIER,
+                          "Meter",
+                          range.min(),
+                          range.max()),
+                      () -> Handler.fromFunction(it -> seen.add(it.getEvent().quantity()))));
+
+      Seen.awaitCaughtUp(system, "sliced");
+      seen.awaitOnce(1, 20);
+      awaitNothingKept(system); // although two ranges have no offset
+    }
+  }
+
+  @Test
+  void an_idle_projection_holds_nothing_and_a_removed_one_holds_until_it_is_erased() {
+    try (TestCluster cluster = onTestClock()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      run(system, seen.byTag(system, "idle"));
+      Waiting.get(new StoredProjections(system).slot("gone", "all").pause());
+      Meter.add(system, "gas", 1, 10);
+      cluster.timePasses(ofHours(2));
+      Waiting.untilAsserted(() ->
+          assertThat(findings(system))
+              .singleElement()
+              .extracting(Finding::line)
+              .asString()
+              .contains("`troupe erase troupe-projection 'gone|all' --yes`"));
+
+      Jobs.done(ShardingAdmin.get(system).erase("troupe-projection", "gone|all", _ -> {}));
+
+      awaitNothingKept(system);
+      Waiting.untilAsserted(() -> assertThat(findings(system)).isEmpty());
+    }
+  }
+
+  @Test
+  void a_restored_projection_gets_the_deleted_events_of_a_chain_but_not_the_erased_ones() {
+    URI backups = directory.resolve("backups").toUri();
+    Seen ofErased = new Seen();
+    try (Rig cluster = rig("old").start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      run(system, seen.byTag(system, "gas"));
+      run(system, ofErased.byTag(system, "oil"));
+      each(system, "gas", ProjectionSlot::pause);
+      each(system, "oil", ProjectionSlot::pause);
+      Meter.add(system, "gas", 1, 10);
+      Meter.add(system, "oil", 11, 20);
+      Jobs.done(ShardingAdmin.get(system).backup(backups, true, _ -> {}));
+      Meter.add(system, "gas", 11, 25);
+      Jobs.done(ShardingAdmin.get(system).erase("Meter", "oil", _ -> {}));
+      Meter.add(system, "oil", 1, 5);
+      Jobs.done(ShardingAdmin.get(system).backup(backups, false, _ -> {}));
+    }
+    try (Rig cluster =
+        rig("new").settings("troupe.sharding { shards = 5, await-restore = on }").startUnready()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Jobs.done(ShardingAdmin.get(system).restore(backups, _ -> {}));
+      assertThat(Meter.queried(system, "gas")).containsExactly(21L, 22L, 23L, 24L, 25L);
+
+      each(system, "gas", ProjectionSlot::resume);
+      each(system, "oil", ProjectionSlot::resume);
+      run(system, seen.byTag(system, "gas"));
+      run(system, ofErased.byTag(system, "oil"));
+
+      Seen.awaitCaughtUp(system, "gas");
+      seen.awaitOnce(1, 25);
+      ofErased.awaitOnce(1, 5);
+      awaitNothingKept(system);
+    }
+  }
+
+  @Test
+  void an_event_that_comes_again_after_days_counts_once() {
+    AtomicBoolean losesReplies = new AtomicBoolean(true);
+    try (TestCluster cluster = onTestClock()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      run(
+          system,
+          ReplicatedProjection.atLeastOnce(
+              ProjectionId.of("total", "all"),
+              Seen.tagged(system, "tea"),
+              () ->
+                  Handler.fromFunction(it ->
+                      count(system, it)
+                          .thenCompose(done ->
+                              losesReplies.get()
+                                  ? CompletableFuture.failedStage(new Exception("planted"))
+                                  : CompletableFuture.completedStage(done)))));
+      Cart.add(system, "anna", "tea", 300);
+      Seen.await(system, "total", it -> it.state() == State.FAILING);
+      each(system, "total", ProjectionSlot::pause);
+      cluster.timePasses(ofDays(3));
+      Waiting.untilAsserted(() -> assertThat(findings(system)).hasSize(1));
+
+      losesReplies.set(false);
+      each(system, "total", ProjectionSlot::resume);
+
+      Seen.awaitCaughtUp(system, "total");
+      assertThat(Item.total(system, "tea")).isEqualTo(300);
+      cluster.timePasses(ofDays(1));
+      assertThat(receipts(system)).isZero();
+      Waiting.untilAsserted(() -> assertThat(findings(system)).isEmpty());
+    }
+  }
+
+  @Test
+  void a_reset_is_refused_once_it_would_count_twice() {
+    try (TestCluster cluster = onTestClock()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Popularity.init(system);
+      run(system, seen.byTag(system, "tea"));
+      run(
+          system,
+          ReplicatedProjection.groupedWithin(
+              ProjectionId.of("grouped", "all"),
+              Seen.tagged(system, "rum"),
+              () -> Handler.fromFunction(group -> count(system, group.getFirst()))));
+      Cart.add(system, "anna", "tea", 300);
+      Cart.add(system, "anna", "rum", 1);
+      cluster.timePasses(ofHours(2));
+      each(system, "popularity", it -> it.reset(Offset.noOffset()));
+      cluster.timePasses(ofDays(2));
+      Waiting.get(ProjectionWorkers.get(system).changeRanges("popularity", 1));
+      cluster.timePasses(Duration.ZERO);
+
+      for (String name : List.of("popularity", "grouped")) {
+        assertThatThrownBy(() -> each(system, name, it -> it.reset(Offset.noOffset())))
+            .hasMessageContaining("would count events twice")
+            .hasMessageContaining("under a new name");
+      }
+      each(system, "popularity", it -> it.resetToNumber(1)); // its offset is before that
+      each(system, "tea", it -> it.reset(Offset.noOffset()));
+
+      cluster.timePasses(Duration.ZERO);
+      assertThat(Item.total(system, "tea")).isEqualTo(300);
+      assertThat(seen.all).containsExactly(300L, 300L);
+    }
+  }
+}

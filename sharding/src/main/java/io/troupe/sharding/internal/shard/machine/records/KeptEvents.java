@@ -1,0 +1,104 @@
+package io.troupe.sharding.internal.shard.machine.records;
+
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.KeptDeletion;
+import io.troupe.sharding.internal.proto.store.KeptDeletions;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deletions whose events a shard still keeps for projections, in the order of their offsets.
+ * The shard knows no projection: its leader reads this list, asks the projections, and then
+ * releases the deletions that all have passed. Not thread-safe.
+ */
+public final class KeptEvents {
+  /** The most deletions in one answer, and so in one command. */
+  public static final int MAX_DELETIONS = 500;
+
+  private final ShardKeys keys;
+  private final Overlay overlay;
+
+  /** The smallest key, so that no scan passes over the deleted keys before it. */
+  private byte @Nullable [] first;
+
+  KeptEvents(ShardKeys keys, Overlay overlay) {
+    this.keys = keys;
+    this.overlay = overlay;
+  }
+
+  /** Returns the sequence number up to which not even a projection can read a stream's events. */
+  public static long goneTo(StreamRecord stream) {
+    return stream.hasKeptAfter() ? stream.getKeptAfter() : stream.getDeletedTo();
+  }
+
+  /** Has a stream keep its deleted events after a sequence number, if there are any. */
+  public static StreamRecord.Builder keepAfter(long goneTo, StreamRecord.Builder stream) {
+    return goneTo < stream.getDeletedTo() ? stream.setKeptAfter(goneTo) : stream.clearKeptAfter();
+  }
+
+  void read() {
+    findFirst(keys.allKeptDeletions());
+  }
+
+  private void findFirst(byte[] from) {
+    first = overlay.firstKey(from, keys.allKeptDeletions()).orElse(null);
+  }
+
+  public boolean isEmpty() {
+    return first == null;
+  }
+
+  /**
+   * Lists the last deletion of a stream, if the stream keeps events. Sequence numbers have gaps, so
+   * a later event may stand for the last deleted one. A restore may not have loaded that event yet,
+   * and calls again.
+   */
+  public void add(StreamRecord stream) {
+    if (!stream.hasKeptAfter()) {
+      return;
+    }
+    KeptDeletion.Builder deletion =
+        KeptDeletion.newBuilder().setStream(stream.getNumber()).setTo(stream.getDeletedTo());
+    overlay.scan(
+        keys.event(stream.getNumber(), stream.getDeletedTo()),
+        keys.events(stream.getNumber()),
+        (_, value) -> {
+          EventRecord last = Overlay.parse(value, EventRecord.parser());
+          deletion.setOffset(last.getOffset()).setTimestamp(last.getEvent().getTimestamp());
+          return false;
+        });
+    if (deletion.getOffset() != 0) {
+      byte[] key = keys.keptDeletion(deletion.getOffset(), deletion.getTo());
+      overlay.put(key, deletion.build());
+      if (first == null || Arrays.compareUnsigned(key, first) < 0) {
+        first = key;
+      }
+    }
+  }
+
+  /** Returns the first deletions. */
+  public KeptDeletions list() {
+    KeptDeletions.Builder found = KeptDeletions.newBuilder();
+    if (first != null) {
+      overlay.scan(
+          first,
+          keys.allKeptDeletions(),
+          (_, value) ->
+              found.addDeletions(Overlay.parse(value, KeptDeletion.parser())).getDeletionsCount()
+                  < MAX_DELETIONS);
+    }
+    return found.build();
+  }
+
+  void remove(KeptDeletions released) {
+    released
+        .getDeletionsList()
+        .forEach(it -> overlay.delete(keys.keptDeletion(it.getOffset(), it.getTo())));
+    if (first != null) {
+      findFirst(first);
+    }
+  }
+}
