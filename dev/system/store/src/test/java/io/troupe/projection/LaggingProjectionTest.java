@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.rig.Jobs;
 import io.troupe.rig.Rig;
+import io.troupe.sharding.Mend;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -217,6 +218,26 @@ class LaggingProjectionTest {
       seen.awaitOnce(1, 25);
       ofErased.awaitOnce(1, 5);
       awaitNothingKept(system);
+    }
+  }
+
+  @Test
+  void a_new_projection_gets_no_event_that_a_repair_has_taken_back() {
+    try (Rig cluster = rig("mended").onStart(Cart::init).start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      for (long quantity : new long[] {1, 2, 100, 200}) {
+        Cart.add(system, "anna", "tea", quantity);
+      }
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      Mend mend = Mend.toEvent("Cart", 2);
+      Mend.Plan plan = Jobs.done(admin.planMend(mend, List.of("anna"), _ -> {}));
+      Jobs.done(admin.mend(mend, plan.versions(), _ -> {}));
+      Cart.add(system, "anna", "tea", 3);
+
+      run(system, seen.byTag(system, "tea"));
+
+      seen.awaitOnce(1, 3);
+      assertThat(Meter.queried(system, "tea")).hasSize(5);
     }
   }
 

@@ -392,9 +392,9 @@ final class EntityPlan {
       return "it has no later event";
     }
     return first == last
-        ? "event %d no longer counts for its state; queries and projections still get it"
+        ? "event %d no longer counts for its state; queries still get it, and projections keep what they have made of it"
             .formatted(first)
-        : "the events %d to %d no longer count for its state; queries and projections still get them"
+        : "the events %d to %d no longer count for its state; queries still get them, and projections keep what they have made of them"
             .formatted(first, last);
   }
 

@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.KeptDeletions;
+import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.ReadKeptDeletions;
@@ -160,6 +161,30 @@ class KeptEventsTest {
 
     assertThat(projected()).containsExactly(1L, 2L);
     assertThat(kept().getDeletionsCount()).isEqualTo(1);
+  }
+
+  @Test
+  void events_that_a_mend_has_taken_back_are_kept_for_nobody_also_after_a_restart() {
+    for (int number = 0; number < 600; number++) { // more than one step of the search
+      apply(WRITER.append("Account|a" + number, 1, 1));
+    }
+    apply(WRITER.append(ANNA, 1, 5, "tag"));
+    apply(keeping(ANNA, 4));
+    Command.Builder imported = Commands.saveSnapshot(ANNA, 4, 1, "state").toBuilder();
+    imported
+        .getSaveSnapshotBuilder()
+        .getSnapshotBuilder()
+        .setMendedAt(4)
+        .addMends(ListedMend.newBuilder().setTo(2).setAt(4));
+    apply(imported.build());
+
+    for (int life = 0; life < 2; life++) {
+      for (int page = 0; page < 3; page++) {
+        assertThat(projected()).containsExactly(1L, 2L, 5L);
+      }
+      shard.content();
+      shard.restartMachine();
+    }
   }
 
   /** Otherwise a backup could have an offset from before the events that it lacks. */

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.shard.machine.records;
 
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
@@ -31,9 +32,12 @@ final class EventsByOffset {
   private final Overlay overlay;
   private final Events events;
   private final StreamSlices slices;
+  private final MendedStreams mended;
+  private final Mends mends;
   private final ReadByOffset query;
   private final PageBuilder page;
   private final Map<Long, Optional<String>> names = new HashMap<>();
+  private final Map<String, List<ListedMend>> mendsById = new HashMap<>();
   private int cost;
   private boolean hasSoughtDeletions;
   private boolean mayMeetDeleted = true;
@@ -43,14 +47,17 @@ final class EventsByOffset {
       StateDatabase database,
       Overlay overlay,
       Events events,
-      StreamSlices slices,
+      Streams streams,
+      Mends mends,
       ReadByOffset query,
       PageBuilder page) {
     this.keys = keys;
     this.database = database;
     this.overlay = overlay;
     this.events = events;
-    this.slices = slices;
+    this.slices = streams.slices();
+    this.mended = streams.mended();
+    this.mends = mends;
     this.query = query;
     this.page = page;
   }
@@ -61,6 +68,9 @@ final class EventsByOffset {
   Page.Builder read(OffsetIndex index, byte[] prefix, long passed) {
     int entries = PageBuilder.entriesFor(query);
     List<Position> found = index.read(prefix, query.getAfter() + 1, query.getTo(), entries);
+    if (query.getIsForProjection() && !found.isEmpty()) {
+      mended.searchOn();
+    }
     for (int from = 0, to; from < found.size(); from = to) {
       List<Position> batch = new ArrayList<>();
       int wanted = page.likelyItems();
@@ -101,7 +111,7 @@ final class EventsByOffset {
 
   /**
    * Returns the first event for which the page has no room. Deleted events and those of other
-   * slices are passed over.
+   * slices are passed over, and for a projection those that a mend has taken back.
    */
   private Optional<Position> add(List<Position> batch) {
     readNames(batch);
@@ -166,7 +176,14 @@ final class EventsByOffset {
   private boolean isPassedOver(Position position) {
     Optional<String> id = nameOf(position);
     return id.isEmpty()
-        || (mayMeetDeleted && position.number() <= hiddenTo(events.stream(id.get())));
+        || (mayMeetDeleted && position.number() <= hiddenTo(events.stream(id.get())))
+        || (query.getIsForProjection() && isTakenBack(id.get(), position));
+  }
+
+  private boolean isTakenBack(String id, Position position) {
+    return mended.mayInclude(position.stream())
+        && mendsById.computeIfAbsent(id, mends::listOf).stream()
+            .anyMatch(it -> it.getTo() < position.number() && position.number() <= it.getAt());
   }
 
   private long hiddenTo(StreamRecord stream) {

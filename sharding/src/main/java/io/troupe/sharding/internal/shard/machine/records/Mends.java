@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.shard.machine.records;
 
 import io.troupe.sharding.internal.proto.store.ChangeState;
+import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.MendEntity;
 import io.troupe.sharding.internal.proto.store.MendRecord;
 import io.troupe.sharding.internal.proto.store.MendStatus;
@@ -60,6 +61,15 @@ public record Mends(
     StreamRecord stream = events.stream(id);
     long mendedAt = stream.getWasMended() ? mendedAt(id, lastOf(id)) : 0;
     return mendedAt > stream.getDeletedTo() ? mendedAt : 0;
+  }
+
+  /** Returns the mends of an id of which it is known which events they have taken back. */
+  List<ListedMend> listOf(String id) {
+    return events.stream(id).getWasMended()
+        ? snapshots.newestUpTo(id, Long.MAX_VALUE).getMendsList().stream()
+            .filter(ListedMend::hasTo)
+            .toList()
+        : List.of();
   }
 
   /** Below level 5, an actor could delete all snapshots. Then only the record knows the mend. */

@@ -198,7 +198,7 @@ public final class ShardReader {
             ? keys.ofType(query.getSlices().getEntityType())
             : keys.tagged(query.getTag());
     writeChanges(index);
-    return new EventsByOffset(keys, database, overlay, events, streams.slices(), query, page)
+    return new EventsByOffset(keys, database, overlay, events, streams, mends, query, page)
         .read(offsetIndex, index, counters.passed());
   }
 

@@ -84,6 +84,7 @@ public final class Streams {
   private final RenewedFilter withSnapshots;
   private final Map<String, Cached> cache = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
   private final StreamSlices slices;
+  private final MendedStreams mended;
   private final IntSupplier maxBytes;
   private long cachedBytes;
   private int filterBytes;
@@ -102,6 +103,7 @@ public final class Streams {
     this.counters = counters;
     this.maxBytes = maxBytes;
     this.slices = new StreamSlices(keys, database, maxBytes);
+    this.mended = new MendedStreams(keys, database);
     this.stored = new RenewedFilter(database, keys.allStreams(), KeySource.OWN_KEY);
     this.withSnapshots =
         new RenewedFilter(
@@ -112,6 +114,7 @@ public final class Streams {
   public void reset() {
     cache.clear();
     slices.clear();
+    mended.clear();
     cachedBytes = 0;
     filterBytes = wantedFilterBytes();
     stored.reset(filterBytes);
@@ -139,6 +142,10 @@ public final class Streams {
     return slices;
   }
 
+  MendedStreams mended() {
+    return mended;
+  }
+
   /** Returns the record of a persistence id; the default instance if there is none. */
   public StreamRecord get(String persistenceId) {
     return cached(persistenceId).record;
@@ -152,6 +159,7 @@ public final class Streams {
     }
     cachedBytes -= entry.memoryBytes();
     entry.record = record;
+    mended.note(record);
     if (entry.rowsChangedIn != 0 && record.equals(ABSENT)) { // erased
       entry.rowsChangedIn = 0;
     }
