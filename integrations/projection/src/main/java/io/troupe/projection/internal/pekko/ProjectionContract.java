@@ -10,8 +10,8 @@ public final class ProjectionContract {
       new PekkoFeature(
           "projections",
           ProjectionContract.class,
-          "Attempt ClaimedSource Feeds Futures HandlerActor JavaGroups LastHandled LazyHandler Plan"
-              + " Running StoredProjection UsersCode WholeEvents",
+          "Attempt ClaimedSource Feeds Futures HandlerActor JavaGroups KeyedEnvelopes LastHandled"
+              + " LazyHandler Plan Running StoredProjection UsersCode WholeEvents",
           system -> ProjectionContract.PROJECTIONS.requireLinks());
 
   private ProjectionContract() {}
