@@ -4,7 +4,7 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.DeliveryDrop;
-import io.troupe.sharding.internal.admin.LoadOptions;
+import io.troupe.sharding.internal.admin.ImportedCalls;
 import io.troupe.sharding.internal.admin.MemberJobs;
 import io.troupe.sharding.internal.admin.OperatorJobs;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
@@ -70,7 +70,7 @@ public final class ShardingAdmin implements Extension {
   private final MemberJobs members;
   private final OperatorJobs data;
   private final MigrationJobs migration;
-  private final LoadOptions options;
+  private final ImportedCalls importedCalls;
 
   private ShardingAdmin(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
@@ -78,15 +78,15 @@ public final class ShardingAdmin implements Extension {
     this.members = new MemberJobs(system, store, runner);
     this.data = new OperatorJobs(system, runner);
     this.migration = new MigrationJobs(system, runner);
-    this.options = LoadOptions.NONE;
+    this.importedCalls = ImportedCalls.UNDECIDED;
   }
 
-  private ShardingAdmin(ShardingAdmin other, LoadOptions options) {
+  private ShardingAdmin(ShardingAdmin other, ImportedCalls importedCalls) {
     this.store = other.store;
     this.members = other.members;
     this.data = other.data;
     this.migration = other.migration;
-    this.options = options;
+    this.importedCalls = importedCalls;
   }
 
   /**
@@ -256,6 +256,10 @@ public final class ShardingAdmin implements Extension {
    * written, and the application gets the store only when all is loaded. Events and states keep
    * their offsets.
    *
+   * <p>The restored store makes no {@linkplain DurableCall call} until {@link #resumeAllCalls}, and
+   * {@link #health} is critical while that holds a kind of call back. The entities that later
+   * backups of the same cluster in the source know as {@linkplain #erase erased} are left out.
+   *
    * <p>If the result is unknown, or this node dies, call it again on any node: it goes on with the
    * backup that it began. Refused if the target has backups of several clusters, or if the newest
    * backup is damaged: name one by its id then. A later backup that has no manifest, as after a
@@ -286,8 +290,7 @@ public final class ShardingAdmin implements Extension {
 
   private CompletionStage<AdminResult<Backup>> restore(
       URI source, BackupChoice choice, Consumer<Progress> progress) {
-    return data.restore(
-        Objects.requireNonNull(source), choice, options, Objects.requireNonNull(progress));
+    return data.restore(Objects.requireNonNull(source), choice, Objects.requireNonNull(progress));
   }
 
   /**
@@ -498,10 +501,14 @@ public final class ShardingAdmin implements Extension {
    * written, if a line is wrong. Nothing is overwritten: an id that has other data in the store
    * keeps it, and is listed in {@link Copied#refused}. A repeated call adds what is missing. Send
    * the entities of the file no messages until it is done. The sends and timers of the file are
-   * delivered only once all entities are written.
+   * delivered only once all entities are written. The ids that this store has {@linkplain #erase
+   * erased} are left out.
+   *
+   * <p>A file with sends, timers or calls is refused, unless this admin is {@link #pausingCalls} or
+   * {@link #allowingCalls}.
    */
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
-    return data.importFrom(file, options, progress);
+    return data.importFrom(file, importedCalls, progress);
   }
 
   /**
@@ -516,15 +523,15 @@ public final class ShardingAdmin implements Extension {
    * <p>All ids are read and compared before anything is written. An id that does not fit is listed
    * in {@link Copied#refused}, and the others are copied. A repeated call copies what is new, and
    * deletes the events, snapshots and states that the source has deleted. It never deletes what an
-   * entity has written here and the source has not got.
+   * entity has written here and the source has not got. The ids that this store has {@linkplain
+   * #erase erased} are left out.
    *
    * <p>Afterwards, a query by tag goes on from an offset of the source's read journal with the
    * events that entities write here.
    */
   public CompletionStage<AdminResult<Copied>> copyFrom(
       CopySource source, Consumer<Progress> progress) {
-    return data.copyFrom(
-        Objects.requireNonNull(source), options.withoutErased(), Objects.requireNonNull(progress));
+    return data.copyFrom(Objects.requireNonNull(source), Objects.requireNonNull(progress));
   }
 
   /** Serves {@link EventCopy}. */
@@ -766,25 +773,20 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Returns an admin whose {@code restore} and {@link #importFrom} {@linkplain #pauseAllCalls pause
-   * all calls} before they write, so that a copy for a trial makes no attempt. A restore or import
-   * that is refused pauses nothing. Its other methods are those of this admin.
+   * Returns an admin whose {@link #importFrom} {@linkplain #pauseAllCalls pauses all calls} before
+   * it writes, so that a copy for a trial makes no attempt. An import that is refused pauses
+   * nothing. Its other methods are those of this admin.
    */
   public ShardingAdmin pausingCalls() {
-    return new ShardingAdmin(
-        this, new LoadOptions(/* pausesCalls= */ true, options.withoutErased()));
+    return new ShardingAdmin(this, ImportedCalls.PAUSED);
   }
 
   /**
-   * Returns an admin whose jobs bring back no {@linkplain #erase erased} entity. Its {@code
-   * restore} leaves out the ids that later backups of the same cluster in the source know as
-   * erased. Its {@link #importFrom} and {@link #copyFrom} leave out the ids that this store has
-   * erased, and of which it has nothing now. Without this, those jobs load such ids, and warn of
-   * them. Its other methods are those of this admin.
+   * Returns an admin whose {@link #importFrom} pauses nothing, so that the calls of the file are
+   * made, and those that its sends and timers cause. Its other methods are those of this admin.
    */
-  public ShardingAdmin withoutErased() {
-    return new ShardingAdmin(
-        this, new LoadOptions(options.pausesCalls(), /* withoutErased= */ true));
+  public ShardingAdmin allowingCalls() {
+    return new ShardingAdmin(this, ImportedCalls.ALLOWED);
   }
 
   /**

@@ -16,7 +16,10 @@ public enum Feature {
   RETENTION_FOR_PROJECTIONS,
 
   /** A node looks for the marker of a scheduled backup in its own directory. */
-  BACKUP_MARKERS;
+  BACKUP_MARKERS,
+
+  /** A shard refuses what an import or a copy writes for an erased id. */
+  UNLESS_ERASED;
 
   /** Returns whether a level, such as that of a peer or a message, has this feature. */
   public boolean isIn(int level) {

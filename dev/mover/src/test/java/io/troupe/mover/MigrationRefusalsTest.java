@@ -329,7 +329,27 @@ class MigrationRefusalsTest {
   }
 
   @Test
-  void an_erasure_is_named_and_a_restored_store_leaves_the_database_alone() {
+  void an_erasure_is_refused_until_the_migration_is_complete() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("ben", 1);
+    }
+    try (ShopNode next = ShopNode.onTroupe(url, data)) {
+      next.start();
+      assertThat(refusal(next.admin().erase("Cart", "ben", progress -> {})))
+          .contains("would copy the entity again");
+      done(next.cutOver(Option.UNVERIFIED));
+      assertThat(refusal(next.admin().erase("Cart", "ben", progress -> {})))
+          .contains("the database would keep the entity", "troupe migrate complete");
+      assertThat(next.cents("ben")).isEqualTo(1);
+
+      done(next.admin().completeMigration(Set.of()));
+      done(next.admin().erase("Cart", "ben", progress -> {}));
+      assertThat(next.cents("ben")).isZero();
+    }
+  }
+
+  @Test
+  void a_restored_store_leaves_the_database_alone() {
     URI backups = data.resolve("backups").toUri();
     try (ShopNode old = ShopNode.onDatabase(url)) {
       old.pay("anna", 1);
@@ -338,11 +358,6 @@ class MigrationRefusalsTest {
     try (ShopNode next = ShopNode.onTroupe(url, data.resolve("first"))) {
       next.start();
       done(next.cutOver(Option.UNVERIFIED));
-      done(next.admin().erase("Cart", "ben", progress -> {}));
-      Waiting.until(
-          "the erasure is named",
-          next::migration,
-          now -> now.warnings().toString().contains("erasure"));
       done(next.admin().backup(backups, true, progress -> {}));
     }
     try (ShopNode restored = ShopNode.onTroupe(url, data.resolve("second"))) {

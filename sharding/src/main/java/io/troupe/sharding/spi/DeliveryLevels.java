@@ -44,7 +44,7 @@ public record DeliveryLevels(
     Map<String, Calls> calls = new TreeMap<>();
     served.forEach(kind -> calls.put(kind, Calls.NONE));
     for (StoredCalls shard : shards) {
-      shard.getPaused().getExceptionsList().forEach(kind -> calls.putIfAbsent(kind, Calls.NONE));
+      CallKinds.namedIn(shard.getPaused()).forEach(kind -> calls.putIfAbsent(kind, Calls.NONE));
       for (CallsOfKind it : shard.getKindsList()) {
         calls.merge(it.getKind(), new Calls(it.getWaiting(), it.getFailing(), false), Calls::plus);
       }

@@ -151,7 +151,7 @@ class ArchitectureTest {
             "offsetAfterCopy",
             "onBehalfOf",
             "pausingCalls",
-            "withoutErased");
+            "allowingCalls");
   }
 
   private static boolean reachesJobRunner(JavaMethod method, int depth) {

@@ -123,13 +123,17 @@ final class Calls {
     try (Systems nodes = Entities.alone(restored, engine, Entities.AWAIT_RESTORE)) {
       Calls node = new Calls(nodes, restored, false);
       done(node.admin.restore(directory.resolve("backups").toUri(), step -> {}));
+      done(node.admin.resumeAllCalls());
       node.checkAll(directory);
     }
     Path imported = directory.resolve("imported");
     try (Systems nodes = Entities.alone(imported, engine, "")) {
       Calls node = new Calls(nodes, imported, false);
       assertThat(
-              done(node.admin.importFrom(directory.resolve("export.jsonl"), step -> {})).refused())
+              done(node.admin
+                      .allowingCalls()
+                      .importFrom(directory.resolve("export.jsonl"), step -> {}))
+                  .refused())
           .isEmpty();
       node.checkAll(directory);
     }

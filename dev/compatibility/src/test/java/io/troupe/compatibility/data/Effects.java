@@ -107,7 +107,9 @@ final class Effects {
     try (Systems nodes = nodes(directory.resolve("imported"), engine, "")) {
       Effects node = new Effects(nodes, true);
       done(
-          ShardingAdmin.get(node.system).importFrom(directory.resolve("export.jsonl"), step -> {}));
+          ShardingAdmin.get(node.system)
+              .allowingCalls()
+              .importFrom(directory.resolve("export.jsonl"), step -> {}));
       node.checkAll(canCompare);
     }
   }

@@ -117,6 +117,7 @@ final class LevelSeven {
     try (Systems nodes = Entities.alone(trial, engine, Entities.AWAIT_RESTORE)) {
       LevelSeven restored = new LevelSeven(nodes, AMOUNTS, true);
       done(restored.admin.restore(target, step -> {}));
+      done(restored.admin.resumeAllCalls());
       Files.write(directory.resolve("keys.txt"), restored.awaitKeys());
     }
   }
@@ -133,13 +134,15 @@ final class LevelSeven {
     try (Systems nodes = Entities.alone(restored, engine, Entities.AWAIT_RESTORE)) {
       LevelSeven node = new LevelSeven(nodes, AMOUNTS.reversed(), true);
       done(node.admin.restore(directory.resolve("backups").toUri(), step -> {}));
+      done(node.admin.resumeAllCalls());
       node.checkEntities(keys);
       node.checkView();
     }
     try (Systems nodes = Entities.alone(directory.resolve("imported"), engine, "")) {
       LevelSeven node = new LevelSeven(nodes, AMOUNTS.reversed(), false);
       Path export = directory.resolve("export.jsonl");
-      assertThat(done(node.admin.importFrom(export, step -> {})).refused()).isEmpty();
+      assertThat(done(node.admin.allowingCalls().importFrom(export, step -> {})).refused())
+          .isEmpty();
       node.checkEntities(keys);
     }
   }

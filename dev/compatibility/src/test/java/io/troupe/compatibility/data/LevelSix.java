@@ -121,6 +121,7 @@ final class LevelSix {
     try (Systems nodes = Entities.alone(trial, engine, Entities.AWAIT_RESTORE)) {
       LevelSix restored = new LevelSix(nodes, trial, true);
       done(restored.admin.restore(target, step -> {}));
+      done(restored.admin.resumeAllCalls());
       Files.write(directory.resolve("keys.txt"), restored.awaitKeys());
     }
   }
@@ -136,13 +137,17 @@ final class LevelSix {
     try (Systems nodes = Entities.alone(restored, engine, Entities.AWAIT_RESTORE)) {
       LevelSix node = new LevelSix(nodes, restored, true);
       done(node.admin.restore(directory.resolve("backups").toUri(), step -> {}));
+      done(node.admin.resumeAllCalls());
       node.checkAll(keys);
     }
     Path imported = directory.resolve("imported");
     try (Systems nodes = Entities.alone(imported, engine, "")) {
       LevelSix node = new LevelSix(nodes, imported, true);
       assertThat(
-              done(node.admin.importFrom(directory.resolve("export.jsonl"), step -> {})).refused())
+              done(node.admin
+                      .allowingCalls()
+                      .importFrom(directory.resolve("export.jsonl"), step -> {}))
+                  .refused())
           .isEmpty();
       node.checkAll(keys);
     }

@@ -103,7 +103,10 @@ final class Mends {
       Mends node = new Mends(nodes, false);
       await("the level has risen", () -> Systems.levelOf(directory.resolve("imported"), 1) >= 4);
       assertThat(
-              done(node.admin.importFrom(directory.resolve("export.jsonl"), step -> {})).refused())
+              done(node.admin
+                      .allowingCalls()
+                      .importFrom(directory.resolve("export.jsonl"), step -> {}))
+                  .refused())
           .isEmpty();
       node.checkAll();
     }

@@ -27,7 +27,7 @@ class SpellingsTest {
     "nodes admit, n3, /nodes/n3/admit",
     "nodes replace, n3, /nodes/n3/replace",
     "nodes reject-copy, --yes, /reject-copy",
-    "backup restore, /backups --backup 7 --pause-calls, /restore",
+    "backup restore, /backups --backup 7, /restore",
     "deliveries drop, Cart drop 7 --yes, /deliveries/drop",
     "deliveries drop-stuck, --type Cart --cause drop --yes, /deliveries",
     "views leave-out, carts Cart @anna --yes, /views/leave-out"

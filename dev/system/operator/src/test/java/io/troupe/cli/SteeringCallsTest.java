@@ -17,9 +17,11 @@ import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Mend;
+import io.troupe.sharding.Progress;
 import io.troupe.sharding.ReleaseRehearsal;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.StoredDelivery;
 import io.troupe.testkit.multijvm.FreePorts;
@@ -34,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -142,35 +145,95 @@ class SteeringCallsTest {
     awaitOutput("deliveries --all", "no send, timer or call waits");
   }
 
-  @Test
-  void a_restore_or_an_import_for_a_trial_makes_no_attempt_and_a_refused_one_pauses_nothing() {
+  /** Leaves a backup and an export in which the call for "card good" waits. */
+  private void saveWaitingCall() {
     start("");
     done(admin().pauseAllCalls());
     tell("a", "card good");
     until("the call waits", () -> waiting("a"), it -> it.size() == 1);
     done(admin().backup(backups(), true, progress -> {}));
     done(admin().export(directory.resolve("all.jsonl"), progress -> {}));
+  }
+
+  private void startAnother(boolean awaitsRestore) {
+    node.close();
+    start(awaitsRestore ? "troupe.sharding.bootstrap = command" : "");
+  }
+
+  @Test
+  void a_restored_store_calls_nobody_and_is_critical_until_its_calls_are_resumed() {
+    saveWaitingCall();
+    startAnother(/* awaitsRestore= */ true);
+    CompletableFuture<Boolean> isLoading = new CompletableFuture<>();
+    CompletableFuture<Boolean> isKilled = new CompletableFuture<>();
+    Consumer<Progress> waitsForKill =
+        now -> {
+          if (now.step().equals("loading records")) {
+            isLoading.complete(true);
+            isKilled.join();
+          }
+        };
+    var _ = admin().restore(backups(), waitsForKill);
+    until("the restore loads", isLoading::isDone, it -> it);
+    node.kill("node-1");
+    isKilled.complete(true);
+    node.startUnready("node-1");
+    until("the management port", () -> run("status"), ran -> ran.exitCode() == 0);
+
+    String output = run("backup restore " + backups()).done();
+
+    until(
+        "a pause or a call",
+        () -> attempts + run("status").out(),
+        it -> it.matches("(?s).*(paused|card good).*"));
+    assertThat(attempts).isEmpty();
+    assertThat(output).contains("troupe calls resume --all");
+    awaitOutput("deliveries", "call charge"); // it has waited for over a second
+    assertThat(attempts).isEmpty();
+    until("health is critical", this::criticalCodes, List.of("restored-calls-paused")::equals);
+
+    run("calls resume charge").done();
+    untilAsserted(() -> assertThat(outcomes).containsExactly("paid card good"));
+    until("no kind is held back", this::criticalCodes, List::isEmpty);
+    assertThat(run("calls pause charg").failed(1)).contains("The kinds are [charge]");
+  }
+
+  private List<String> criticalCodes() {
+    return admin().health().orElseThrow().findings().stream()
+        .filter(finding -> finding.severity() == Finding.Severity.CRITICAL)
+        .map(Finding::code)
+        .toList();
+  }
+
+  @Test
+  void a_refused_restore_pauses_nothing() {
+    saveWaitingCall();
     done(admin().resumeAllCalls());
-    assertThat(run("backup restore --pause-calls " + backups()).failed(1)).contains("not empty");
+
+    assertThat(run("backup restore " + backups()).failed(1)).contains("not empty");
+
     tell("b", "card other");
     untilAsserted(() -> assertThat(outcomes).hasSize(2));
+  }
 
-    for (String load :
-        List.of("backup restore " + backups(), "import " + directory + "/all.jsonl")) {
-      node.close();
-      attempts.clear();
-      outcomes.clear();
-      start(load.startsWith("backup") ? "troupe.sharding.bootstrap = command" : "");
+  @Test
+  void an_import_that_can_make_calls_must_be_told_whether_to_pause_them() {
+    saveWaitingCall();
+    String load = "import " + directory + "/all.jsonl";
+    startAnother(/* awaitsRestore= */ false);
 
-      run(load + " --pause-calls").done();
+    assertThat(run(load).failed(1)).contains("--pause-calls", "--allow-calls");
+    assertThat(waiting("a")).isEmpty();
+    run(load + " --pause-calls --allow-calls").failed(2);
 
-      awaitOutput("deliveries", "call charge"); // it has waited for over a second
-      awaitOutput("status", "all calls are paused");
-      assertThat(attempts).isEmpty();
-      run("calls resume charge").done();
-      untilAsserted(() -> assertThat(outcomes).containsExactly("paid card good"));
-      awaitOutput("status", "all calls are paused, except for charge");
-    }
+    run(load + " --pause-calls").done();
+    awaitOutput("deliveries", "call charge"); // it has waited for over a second
+    awaitOutput("status", "all calls are paused");
+    assertThat(attempts).isEmpty();
+
+    startAnother(/* awaitsRestore= */ false);
+    run(load + " --allow-calls").done();
+    untilAsserted(() -> assertThat(outcomes).containsExactly("paid card good"));
   }
 
   @Test

@@ -57,7 +57,7 @@ class RestoredErasuresTest {
     return Rig.of(1, directory.resolve(name)).settings(settings).onStart(new Diaries()::init);
   }
 
-  /** Returns the states of all ids after a restore, and then its warnings. */
+  /** Returns the states of all ids after a restore, and then what it has said of erasures. */
   private List<String> restore(
       String name,
       BiFunction<ShardingAdmin, Consumer<Progress>, CompletionStage<AdminResult<Backup>>> how) {
@@ -67,23 +67,15 @@ class RestoredErasuresTest {
       done(how.apply(node.admin(), now -> steps.add(now.step())));
       return Stream.concat(
               IDS.stream().map(id -> node.ask(Diaries.TYPE, id, "")),
-              steps.stream().filter(step -> step.startsWith(JobSummary.WARNING)))
+              steps.stream()
+                  .filter(step -> step.startsWith(JobSummary.WARNING) && step.contains("erased")))
           .toList();
     }
   }
 
   @Test
-  void a_restore_says_how_many_erased_ids_it_brings_back() {
+  void a_restore_leaves_out_what_was_erased_after_its_backup_and_nothing_else() {
     List<String> seen = restore("plain", (admin, steps) -> admin.restore(target, early, steps));
-
-    assertThat(seen).hasSize(5).startsWith("anna", "ben", "cleo", "dora");
-    assertThat(seen.get(4)).contains("brings back", ": 2.", "--without-erased");
-  }
-
-  @Test
-  void a_restore_can_leave_out_what_was_erased_after_its_backup_and_nothing_else() {
-    List<String> seen =
-        restore("without", (admin, steps) -> admin.withoutErased().restore(target, early, steps));
 
     assertThat(seen).hasSize(5).startsWith("", "", "cleo", "dora");
     assertThat(seen.get(4)).contains("leaves out", ": 2");

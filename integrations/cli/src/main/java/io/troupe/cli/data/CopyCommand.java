@@ -40,7 +40,6 @@ public final class CopyCommand implements Callable<Integer> {
           "--no-tags",
           "--ids",
           "--leave-unlisted-ids",
-          "--without-erased",
           "--changes",
           "--follow");
   private static final List<String> NOT_WITH_FROM =
@@ -129,11 +128,6 @@ public final class CopyCommand implements Callable<Integer> {
   private boolean leavesUnlistedIds;
 
   @Option(
-      names = "--without-erased",
-      description = "With --from: leave out the entities that this cluster has erased.")
-  private boolean withoutErased;
-
-  @Option(
       names = "--changes",
       description =
           "With --from: read only the ids that have got events since the last copy, and all"
@@ -194,9 +188,6 @@ public final class CopyCommand implements Callable<Integer> {
     }
     if (leavesUnlistedIds) {
       body.put("leaveUnlistedIds", true);
-    }
-    if (withoutErased) {
-      body.put("withoutErased", true);
     }
     List<String> ids = idFile == null ? List.of() : idReader.persistenceIds(idFile, out::warning);
     CopyRounds rounds = new CopyRounds(connection.client(), body, ids, out);

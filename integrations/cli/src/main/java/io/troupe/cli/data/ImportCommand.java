@@ -12,7 +12,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     mixinStandardHelpOptions = true,
-    description = {"Add the data of an export to the running cluster."})
+    description = {
+      "Add the data of an export to the running cluster.",
+      "",
+      "A file with sends, timers or calls needs --pause-calls or --allow-calls. Entities that this"
+          + " cluster has erased are left out."
+    })
 public final class ImportCommand extends JobCommand {
   @Parameters(
       paramLabel = "FILE",
@@ -21,22 +26,24 @@ public final class ImportCommand extends JobCommand {
 
   @Option(
       names = "--pause-calls",
-      description = "Pause all calls of the cluster first, until `troupe calls resume`.")
+      description =
+          "For a trial: pause all calls of the cluster first, until `troupe calls resume --all`.")
   private boolean pausesCalls;
 
   @Option(
-      names = "--without-erased",
-      description = "Leave out the entities that this cluster has erased.")
-  private boolean withoutErased;
+      names = "--allow-calls",
+      description = "Make the calls of the file, and those that its sends and timers cause.")
+  private boolean allowsCalls;
 
   @Override
   Request request() throws CommandFailure {
     Map<String, Object> body = new HashMap<>(Map.of("source", Arguments.onNode(source)));
-    if (pausesCalls) {
+    if (pausesCalls && allowsCalls) {
+      throw CommandFailure.usage("give --pause-calls or --allow-calls, not both");
+    } else if (pausesCalls) {
       body.put("pauseCalls", true);
-    }
-    if (withoutErased) {
-      body.put("withoutErased", true);
+    } else if (allowsCalls) {
+      body.put("allowCalls", true);
     }
     return Request.post("/import", body);
   }

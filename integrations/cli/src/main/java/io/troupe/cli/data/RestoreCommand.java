@@ -18,6 +18,9 @@ import picocli.CommandLine.Parameters;
       "",
       "Without options, the newest whole one. A cluster that has data refuses.",
       "",
+      "The restored cluster makes no durable call until `troupe calls resume --all`. Entities that"
+          + " later backups in SOURCE know as erased are left out.",
+      "",
       "A restore loses all writes after the backup. If one disk is lost, use `troupe nodes replace"
           + " NODE`. If most disks are lost but some survive, `troupe recover` usually loses less."
           + " If only some entities are wrong, see `troupe help mend`."
@@ -38,16 +41,6 @@ public final class RestoreCommand extends JobCommand {
       description = "The last one before this time, such as 2030-01-31T14:05:00Z.")
   private @Nullable String before;
 
-  @Option(
-      names = "--pause-calls",
-      description = "Pause all calls of the cluster first, until `troupe calls resume`.")
-  private boolean pausesCalls;
-
-  @Option(
-      names = "--without-erased",
-      description = "Leave out the entities that later backups in SOURCE know as erased.")
-  private boolean withoutErased;
-
   @Override
   Request request() throws CommandFailure {
     Map<String, Object> body = new HashMap<>(Map.of("source", Arguments.onNode(source)));
@@ -57,12 +50,6 @@ public final class RestoreCommand extends JobCommand {
       body.put("backup", backup);
     } else if (before != null) {
       body.put("before", Arguments.time("--before", before).toString());
-    }
-    if (pausesCalls) {
-      body.put("pauseCalls", true);
-    }
-    if (withoutErased) {
-      body.put("withoutErased", true);
     }
     return Request.post("/restore", body);
   }

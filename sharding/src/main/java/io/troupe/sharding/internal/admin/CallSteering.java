@@ -6,7 +6,7 @@ import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.internal.base.RowLimits;
-import io.troupe.sharding.internal.entity.delivery.NodeCalls;
+import io.troupe.sharding.internal.node.PausedKinds;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Job;
@@ -48,11 +48,21 @@ record CallSteering(ActorSystem<?> system, Job job, Shards shards) {
         .thenCompose(_ -> store(kind, resumes));
   }
 
-  private CompletionStage<Done> store(Optional<String> kind, boolean resumes) {
+  /** Pauses all calls, and marks the pause as one that no operator has asked for. */
+  CompletionStage<?> pauseForRestore() {
+    return write("", /* resumes= */ false)
+        .thenCompose(_ -> write(CallKinds.RESTORED, /* resumes= */ true));
+  }
+
+  private CompletionStage<List<Reply>> write(String kind, boolean resumes) {
     job.beginChanges();
-    PauseCalls.Builder pause = PauseCalls.newBuilder().setKind(kind.orElse("")).setResumes(resumes);
+    PauseCalls.Builder pause = PauseCalls.newBuilder().setKind(kind).setResumes(resumes);
     Command command = Command.newBuilder().setPauseCalls(pause).build();
-    return Stages.all(shards.all().stream().map(shard -> shard.write(command)))
+    return Stages.all(shards.all().stream().map(shard -> shard.write(command)));
+  }
+
+  private CompletionStage<Done> store(Optional<String> kind, boolean resumes) {
+    return write(kind.orElse(""), resumes)
         .thenApply(replies -> {
           if (replies.stream().anyMatch(Reply::hasRefused)) {
             throw new IllegalStateException(
@@ -72,12 +82,7 @@ record CallSteering(ActorSystem<?> system, Job job, Shards shards) {
    * kind, so that one without a leader does not keep the others from pausing.
    */
   private CompletionStage<Done> requireKnown(String kind) {
-    Set<String> known = new TreeSet<>();
-    String prefix = NodeCalls.asType("");
-    StoreNode.get(system).health().candidates().values().stream()
-        .flatMap(node -> node.types().stream())
-        .filter(type -> type.startsWith(prefix))
-        .forEach(type -> known.add(type.substring(prefix.length())));
+    Set<String> known = new TreeSet<>(PausedKinds.served(StoreNode.get(system).health()));
     if (known.contains(kind)) {
       return completedStage(Done.getInstance());
     }
@@ -102,7 +107,7 @@ record CallSteering(ActorSystem<?> system, Job job, Shards shards) {
   private static Stream<String> kindsIn(StoredCalls shard) {
     return Stream.concat(
         shard.getKindsList().stream().map(CallsOfKind::getKind),
-        shard.getPaused().getExceptionsList().stream());
+        CallKinds.namedIn(shard.getPaused()).stream());
   }
 
   /**

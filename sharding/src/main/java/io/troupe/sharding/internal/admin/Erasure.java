@@ -11,6 +11,8 @@ import io.troupe.sharding.internal.cluster.ring.ErasureRecords;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
@@ -58,6 +60,27 @@ final class Erasure {
     this.isReachable = isReachable;
     this.steps = steps;
     this.deadlineNanos = steps.nowNanos() + TIME_LIMIT.toNanos();
+  }
+
+  /**
+   * Refuses an erasure that a migration's database would undo or outlast (I112). Before the cutover
+   * the store is only a copy, from which an id that no longer fits the database must be removed.
+   */
+  static void requireLastingDuring(MigrationRecord migration, List<String> persistenceIds) {
+    Phase phase = migration.getPhase();
+    if ((phase == Phase.COPYING || phase == Phase.FOLLOWING)
+        && !persistenceIds.stream().allMatch(migration::containsRefused)) {
+      throw new Refusal(
+          "the migration would copy the entity again: delete its rows in the database. Erase it"
+              + " here when `troupe migrate status` lists it as refused, or after `troupe migrate"
+              + " complete`");
+    } else if ((phase == Phase.CUT_OVER || phase == Phase.ROLLING_BACK)
+        && migration.getDatabaseFollows()) {
+      throw new Refusal(
+          "the database would keep the entity, as it follows this store: run `troupe migrate"
+              + " complete`, erase the entity, and delete its rows in the database. After a"
+              + " rollback, delete only the rows");
+    }
   }
 
   CompletionStage<AdminResult<List<NodeId>>> run(

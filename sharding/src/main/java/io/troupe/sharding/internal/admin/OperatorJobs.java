@@ -41,6 +41,7 @@ import io.troupe.sharding.internal.proto.rows.DropDelivery;
 import io.troupe.sharding.internal.proto.store.Slices;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.BackupTarget;
+import io.troupe.sharding.spi.JobSummary;
 import io.troupe.sharding.spi.Order;
 import java.io.IOException;
 import java.net.URI;
@@ -75,6 +76,10 @@ public final class OperatorJobs {
 
   /** The longest wait, after a restore, for this node to notice that the store is open. */
   private static final Duration MAX_OPEN_WAIT = Duration.ofSeconds(30);
+
+  private static final String CALLS_WAIT =
+      "a restored store makes no durable call until you run `troupe calls resume --all`. Leave the"
+          + " calls of a trial paused";
 
   private final ActorSystem<?> system;
   private final StoreNode store;
@@ -116,10 +121,17 @@ public final class OperatorJobs {
             .entities(persistenceIds),
         progress,
         (job, shards) -> {
-          requireNoRestore(); // an id that a migration refuses may have to be erased
+          requireNoRestore();
           Predicate<NodeId> isReachable = ReplicaHost.get(system)::isReachable;
-          return new Erasure(job, store.ring().client(), shards, isReachable, steps)
-              .run(type, entityId, persistenceIds);
+          return store
+              .shards()
+              .migrationGate()
+              .newest(shards)
+              .thenCompose(migration -> {
+                Erasure.requireLastingDuring(migration, persistenceIds);
+                return new Erasure(job, store.ring().client(), shards, isReachable, steps)
+                    .run(type, entityId, persistenceIds);
+              });
         });
   }
 
@@ -173,20 +185,6 @@ public final class OperatorJobs {
             new CallSteering(system, job, shards)
                 .pause(kind, resumes)
                 .thenApply(AdminResult.Done::new));
-  }
-
-  /** Has a job pause all calls once it has passed its checks, so that a refusal pauses nothing. */
-  private Job pausingCalls(boolean isWanted, Job job, Shards shards) {
-    if (isWanted) {
-      job.beforeChanges(() ->
-          Blocking.await(
-              new CallSteering(system, job, shards).pause(Optional.empty(), /* resumes= */ false)));
-    }
-    return job;
-  }
-
-  private Copies copies(boolean withoutErased) {
-    return withoutErased ? new Copies(system, /* leavesOutErased= */ true) : copies;
   }
 
   private CompletionStage<AdminResult<List<DeliveryName>>> change(
@@ -305,19 +303,13 @@ public final class OperatorJobs {
   }
 
   public CompletionStage<AdminResult<Backup>> restore(
-      URI source, BackupChoice choice, LoadOptions options, Consumer<Progress> progress) {
+      URI source, BackupChoice choice, Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.RESTORE,
-        options.notedIn(Order.of("restore", "restore").on(source)),
+        Order.of("restore", "restore").on(source),
         progress,
         job -> beginStoreIfAwaited(source, choice, job),
-        (job, shards) ->
-            restore(
-                source,
-                choice,
-                options.withoutErased(),
-                pausingCalls(options.pausesCalls(), job, shards),
-                shards));
+        (job, shards) -> restore(source, choice, job, shards));
   }
 
   /** A source that has no such backup begins no store. */
@@ -334,18 +326,23 @@ public final class OperatorJobs {
         .thenCompose(found -> runner.beginStore(job, /* isForRestore= */ true));
   }
 
-  private Backup restore(
-      URI source, BackupChoice choice, boolean withoutErased, Job job, Shards shards)
+  /**
+   * Each run of a restore stores the pause in all shards before its first change, so no shard opens
+   * without it. A restore that is refused pauses nothing.
+   */
+  private Backup restore(URI source, BackupChoice choice, Job job, Shards shards)
       throws IOException, InterruptedException {
+    job.beforeChanges(
+        () -> Blocking.await(new CallSteering(system, job, shards).pauseForRestore()));
     ShardAccess access = store.shards();
     LongSupplier nowMillis = ReplicaHost.get(system).surroundings()::currentTimeMillis;
     BackupTarget target = BackupModule.openRetrying(source, system);
     try {
       Backup restored =
           new Restore(BackupModule.destinationOf(system, shards), target, nowMillis, job)
-              .withoutErased(withoutErased)
               .run(choice, access.restoreGate().isEnabled() || access.migrationGate().isClosed());
       Blocking.await(steps.atMost(MAX_OPEN_WAIT, access.open()));
+      job.report(new Progress(JobSummary.WARNING + CALLS_WAIT, 0, 0));
       return restored;
     } finally {
       try {
@@ -393,15 +390,20 @@ public final class OperatorJobs {
   }
 
   public CompletionStage<AdminResult<Copied>> importFrom(
-      Path file, LoadOptions options, Consumer<Progress> progress) {
+      Path file, ImportedCalls calls, Consumer<Progress> progress) {
     Path absolute = file.toAbsolutePath();
     return runner.runBlocking(
         JobKind.COPY,
-        options.notedIn(Order.of("import", "import " + absolute).on(absolute)),
+        calls.notedIn(Order.of("import", "import " + absolute).on(absolute)),
         progress,
-        (job, shards) ->
-            copies(options.withoutErased())
-                .importFrom(absolute, pausingCalls(options.pausesCalls(), job, shards)));
+        (job, shards) -> {
+          if (calls == ImportedCalls.PAUSED) {
+            CallSteering steering = new CallSteering(system, job, shards);
+            job.beforeChanges(
+                () -> Blocking.await(steering.pause(Optional.empty(), /* resumes= */ false)));
+          }
+          return copies.importFrom(absolute, calls != ImportedCalls.UNDECIDED, job);
+        });
   }
 
   public CompletionStage<AdminResult<Copied>> copyTo(
@@ -415,18 +417,15 @@ public final class OperatorJobs {
   }
 
   public CompletionStage<AdminResult<Copied>> copyFrom(
-      CopySource source, boolean withoutErased, Consumer<Progress> progress) {
+      CopySource source, Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.COPY,
-        new LoadOptions(/* pausesCalls= */ false, withoutErased)
-            .notedIn(
-                copyOrder(
-                    "copy-from",
-                    Stream.of(source.journal(), source.snapshotStore(), source.stateStore()))),
+        copyOrder(
+            "copy-from", Stream.of(source.journal(), source.snapshotStore(), source.stateStore())),
         progress,
         (job, shards) -> {
           requireOpen();
-          return copies(withoutErased).copyFrom(source, job);
+          return copies.copyFrom(source, job);
         });
   }
 

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.migration;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.migration.copy.Copies;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.node.job.Job;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,7 +50,9 @@ final class ForwardCopy {
     more.ifPresent(ids -> ids.addAll(record.read().getRefusedMap().keySet()));
     CopySource source =
         more.map(ids -> database.plugins().onlyChanges().withIds(ids)).orElse(database.plugins());
-    Copied copied = copies.copyFrom(source, database.tables(), record.shards(), job);
+    // Only an id that no longer fitted can have been erased here, so the database has a new one.
+    StoreRecords store = new StoreRecords(record.shards(), /* leavesOutErased= */ false);
+    Copied copied = copies.copyFrom(source, database.tables(), store, job);
     unordered.noteCopied();
     record.endRound(now -> {
       List<String> warnings =

@@ -89,6 +89,14 @@ public final class MigrationGate {
     return Optional.ofNullable(known).map(Stored::record);
   }
 
+  /** Returns the record as it is now. Asks a shard only if the record can still change. */
+  public CompletionStage<MigrationRecord> newest(Shards shards) {
+    return known()
+        .filter(record -> LAST.contains(record.getPhase()))
+        .map(CompletableFuture::completedStage)
+        .orElseGet(() -> read(shards).thenApply(_ -> known().orElseThrow()));
+  }
+
   /** Returns whether this node knows the migration to be in a phase. */
   public boolean isIn(Phase phase) {
     return known().filter(record -> record.getPhase() == phase).isPresent();

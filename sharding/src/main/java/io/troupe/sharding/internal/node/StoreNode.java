@@ -270,7 +270,11 @@ public final class StoreNode implements Extension {
     health
         .problems()
         .add("the sends and timers", () -> shards.overdue(run.currentMillis(), overdueAfter));
-    health.problems().add("the calls", () -> PausedKinds.problems(shards.ledCalls()));
+    health
+        .problems()
+        .add(
+            "the calls",
+            () -> PausedKinds.problems(shards.ledCalls(), () -> PausedKinds.served(health)));
   }
 
   private void prepareDeparture() {

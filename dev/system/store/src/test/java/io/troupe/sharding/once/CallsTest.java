@@ -258,11 +258,12 @@ class CallsTest {
 
     try (Rig restored = oneNode(provider, AWAIT_RESTORE).startUnready()) {
       done(ShardingAdmin.get(restored.system()).restore(backups, progress -> {}));
+      done(ShardingAdmin.get(restored.system()).resumeAllCalls());
       awaitCharged(card);
     }
     LATEST.remove(card);
     try (Rig imported = oneNode(provider, "").start()) {
-      done(ShardingAdmin.get(imported.system()).importFrom(file, progress -> {}));
+      done(ShardingAdmin.get(imported.system()).allowingCalls().importFrom(file, progress -> {}));
       awaitCharged(card);
     }
 

@@ -197,6 +197,7 @@ class OnceDataTest {
       ActorSystem<?> node = cluster.system("node-1");
       CompletableFuture<Boolean> reached = new CompletableFuture<>();
       ShardingAdmin.get(node)
+          .allowingCalls()
           .importFrom(
               file,
               progress -> {
@@ -215,11 +216,11 @@ class OnceDataTest {
       Path outdated = directory.resolve("outdated.jsonl");
       Files.writeString(
           outdated, Files.readString(file).replaceAll("(\"sequenceNr\":2,\"timestamp\":)", "$11"));
-      Copied rest = done(ShardingAdmin.get(restarted).importFrom(outdated, UNSEEN));
+      Copied rest = done(ShardingAdmin.get(restarted).allowingCalls().importFrom(outdated, UNSEEN));
       assertThat(rest.refused()).containsOnlyKeys("Purse|anna");
       assertThat(rowsOf(rest)).containsExactly(2L, 1L, 0L);
       untilAsserted(() -> assertThat(waiting(restarted, "Purse|anna")).hasSize(1));
-      Copied again = done(ShardingAdmin.get(restarted).importFrom(file, UNSEEN));
+      Copied again = done(ShardingAdmin.get(restarted).allowingCalls().importFrom(file, UNSEEN));
       assertThat(rowsOf(again)).containsOnly(0L);
       assertThat(again.warnings()).singleElement().asString().startsWith("3 sends and timers");
       requireToGoOn(restarted);
@@ -248,7 +249,7 @@ class OnceDataTest {
     }
 
     try (Rig cluster = withoutVaults("destination").start()) {
-      done(ShardingAdmin.get(cluster.system()).importFrom(file, UNSEEN));
+      done(ShardingAdmin.get(cluster.system()).allowingCalls().importFrom(file, UNSEEN));
 
       assertThat(waiting(cluster.system(), "Purse|anna").stream().map(Seeds::of))
           .hasSize(5)
@@ -282,7 +283,8 @@ class OnceDataTest {
 
     try (Rig cluster = newCluster("").start()) {
       ActorSystem<?> node = cluster.system("node-1");
-      assertThat(done(ShardingAdmin.get(node).importFrom(file, UNSEEN)).timers()).isEqualTo(40);
+      assertThat(done(ShardingAdmin.get(node).allowingCalls().importFrom(file, UNSEEN)).timers())
+          .isEqualTo(40);
 
       untilAsserted(() -> assertThat(waiting(node, "Purse|anna")).isEmpty());
       assertThat(eventsOf(node, Purse.TYPE, "anna")).containsSequence(texts);
@@ -322,7 +324,7 @@ class OnceDataTest {
 
     for (String content : List.of(later, withoutRows)) {
       Files.writeString(file, content);
-      Copied copied = done(ShardingAdmin.get(old).importFrom(file, UNSEEN));
+      Copied copied = done(ShardingAdmin.get(old).allowingCalls().importFrom(file, UNSEEN));
       assertThat(copied.events()).isZero();
       assertThat(copied.refused().get("Purse|anna")).endsWith("may have ended");
     }

@@ -38,6 +38,7 @@ final class RequestDetails {
           "call",
           "all",
           "pauseCalls",
+          "allowCalls",
           "offset",
           "ranges",
           "voters",

@@ -47,7 +47,7 @@ public final class CopyRoutes {
     // docs/migrate/export.md.
     router.post("/troupe/copy", this::copyTo);
     // Takes `{journal?, snapshotStore?, stateStore?, readJournal?, types?[], splitTags?[], tags?[],
-    // ids?[], idList?, leaveUnlistedIds?, changes?, withoutErased?}`, which are the options of
+    // ids?[], idList?, leaveUnlistedIds?, changes?}`, which are the options of
     // `troupe copy`. An empty `tags` says that there are none. Starts a job with the result of an
     // export.
     router.post("/troupe/copy-from", this::copyFrom);
@@ -137,8 +137,7 @@ public final class CopyRoutes {
             "leaveUnlistedIds",
             "types",
             "splitTags",
-            "changes",
-            "withoutErased");
+            "changes");
     CopySource source = sourceOf(body);
     if (source.journal().isEmpty() && source.stateStore().isEmpty()) {
       return Problem.badRequest("Name a \"journal\", a \"stateStore\" or both.").toStage();
@@ -147,8 +146,7 @@ public final class CopyRoutes {
     plugins.forEach(rules::requireSource);
     source.readJournal().ifPresent(rules::requireSource);
     List<String> ids = new ArrayList<>(body.optionalTexts("ids").orElse(List.of()));
-    ShardingAdmin admin =
-        body.flag("withoutErased") ? store.admin().withoutErased() : store.admin();
+    ShardingAdmin admin = store.admin();
     body.optionalText("idList").map(idList::take).ifPresent(ids::addAll);
     return JobRoutes.begun(
         call,

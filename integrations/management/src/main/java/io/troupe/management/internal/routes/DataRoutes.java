@@ -59,7 +59,7 @@ public final class DataRoutes {
     // Takes `{target, full?}`. Starts a job with the result `{id, full, time, shards, records,
     // bytes, warnings[]}`.
     router.post("/troupe/backup", this::backup);
-    // Takes `{source, backup?, before?, pauseCalls?, withoutErased?}`: `backup` is an id, and
+    // Takes `{source, backup?, before?}`: `backup` is an id, and
     // `before` a time such as `2030-01-31T10:00:00Z`. Starts a job with the result of a backup.
     router.post("/troupe/restore", this::restore);
     // Takes `{target, type?, id?, persistenceId?, prefix?, tables?}`. Starts a job with the result
@@ -67,7 +67,7 @@ public final class DataRoutes {
     // states, refused{id: why}, sends, timers, keys, warnings[]}`, or for tables `{events, states,
     // gaps, warnings[]}`.
     router.post("/troupe/export", this::export);
-    // Takes `{source, pauseCalls?, withoutErased?}`. Starts a job with the result of an export.
+    // Takes `{source, pauseCalls?, allowCalls?}`. Starts a job with the result of an export.
     router.post("/troupe/import", this::importFile);
     // Takes `{type, id, persistenceIds?[]}`. Starts a job with the result `{away[]}`: the nodes
     // that erase when they return. See docs/operate/erasure.md.
@@ -89,14 +89,14 @@ public final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> restore(Call call) {
-    Body body = Body.of(call, "source", "backup", "before", "pauseCalls", "withoutErased");
+    Body body = Body.of(call, "source", "backup", "before");
     URI source = locations.require(body.text("source"));
     Optional<String> id = body.optionalText("backup");
     Optional<Instant> before = body.time("before");
     if (id.isPresent() && before.isPresent()) {
       return Problem.badRequest("Give either \"backup\" or \"before\".").toStage();
     }
-    ShardingAdmin admin = adminFor(body);
+    ShardingAdmin admin = store.admin();
     List<String> warnings = new CopyOnWriteArrayList<>();
     return JobRoutes.begun(
         call,
@@ -113,12 +113,6 @@ public final class DataRoutes {
                   : admin.restore(source, progress);
             },
             backup -> BackupView.of(backup, warnings)));
-  }
-
-  private ShardingAdmin adminFor(Body body) {
-    ShardingAdmin admin =
-        body.flag("withoutErased") ? store.admin().withoutErased() : store.admin();
-    return body.flag("pauseCalls") ? admin.pausingCalls() : admin;
   }
 
   private static void addWarning(Progress now, List<String> warnings) {
@@ -173,10 +167,20 @@ public final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> importFile(Call call) {
-    Body body = Body.of(call, "source", "pauseCalls", "withoutErased");
+    Body body = Body.of(call, "source", "pauseCalls", "allowCalls");
     Path file = file(body.text("source"));
-    ShardingAdmin admin = adminFor(body);
+    if (body.flag("pauseCalls") && body.flag("allowCalls")) {
+      return Problem.badRequest("Give either \"pauseCalls\" or \"allowCalls\".").toStage();
+    }
+    ShardingAdmin admin = importerFor(body);
     return startCopy(call, "import", file.toString(), progress -> admin.importFrom(file, progress));
+  }
+
+  private ShardingAdmin importerFor(Body body) {
+    if (body.flag("pauseCalls")) {
+      return store.admin().pausingCalls();
+    }
+    return body.flag("allowCalls") ? store.admin().allowingCalls() : store.admin();
   }
 
   /** The job outlives the data, so its subject leaves the id out. */

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.backup.restore;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
+import io.troupe.sharding.internal.base.OwnStates;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Erased;
 import io.troupe.sharding.internal.proto.backup.History;
@@ -52,7 +53,6 @@ public final class ChainReader {
   /** The last layer with a record that was erased later, by the hash of its id. */
   private final Map<ByteString, Integer> erasedLater = new HashMap<>();
 
-  private boolean leavesOutErasedLater;
   private int largestBytes;
 
   private ChainReader(
@@ -87,15 +87,11 @@ public final class ChainReader {
     return reader;
   }
 
-  /**
-   * Reads only the erasures of a chain, and leaves out what was erased later, too. Damage in
-   * another piece shows in {@link #readInto}.
-   */
+  /** Reads only the erasures of a chain. Damage in another piece shows in {@link #readInto}. */
   public static ChainReader of(
       Catalog catalog, Manifest last, LaterErasures later, Consumer<Progress> progress)
       throws IOException {
     ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), later, 0, progress);
-    reader.leaveOutErasedLater();
     for (Manifest manifest : reader.chain) {
       catalog.erasures(manifest).forEach(it -> reader.noteErasure(it, manifest));
     }
@@ -112,8 +108,10 @@ public final class ChainReader {
     }
   }
 
+  /** The offset of a projection stays, or the projection would handle its events again. */
   private boolean isErasedLater(BackupRecord record) {
     return !later.isEmpty()
+        && !OwnStates.include(record.getState().getPersistenceId())
         && (later.includes(hashOf(record))
             || (record.hasRemembered() && later.includes(IdHashes.of(keyOf(record)))));
   }
@@ -127,10 +125,6 @@ public final class ChainReader {
         .map(Map.Entry::getKey)
         .sorted(ByteString.unsignedLexicographicalComparator())
         .toList();
-  }
-
-  void leaveOutErasedLater() {
-    leavesOutErasedLater = true;
   }
 
   private void verify(int usualBytes) throws IOException, InterruptedException {
@@ -186,7 +180,7 @@ public final class ChainReader {
   private void pass(BackupRecord record, int layer, Sink sink)
       throws IOException, InterruptedException {
     if (record.hasErased()
-        || (leavesOutErasedLater && isErasedLater(record))
+        || isErasedLater(record)
         || (!erasedIn.isEmpty() && erasedIn.getOrDefault(hashOf(record), 0) > layer)) {
       return;
     }

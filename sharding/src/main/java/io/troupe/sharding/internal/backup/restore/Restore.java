@@ -54,7 +54,6 @@ public final class Restore {
   private final Catalog catalog;
   private final LongSupplier nowMillis;
   private final Job job;
-  private boolean leavesOutErased;
 
   /**
    * Prepares the call.
@@ -66,12 +65,6 @@ public final class Restore {
     this.catalog = new Catalog(source);
     this.nowMillis = nowMillis;
     this.job = job;
-  }
-
-  /** Sets whether the ids are left out that later backups know as erased. */
-  public Restore withoutErased(boolean isWanted) {
-    leavesOutErased = isWanted;
-    return this;
   }
 
   /**
@@ -182,7 +175,7 @@ public final class Restore {
   }
 
   /**
-   * Says what becomes of the ids that were erased after the backup. Returns a hash of all that is
+   * Says how many ids are left out as erased after the backup. Returns a hash of all that is
    * loaded, by which the shards refuse a restore that goes on with other records.
    */
   private ByteString chooseContent(Manifest backup, ChainReader records, LaterErasures erasures) {
@@ -193,17 +186,10 @@ public final class Restore {
     List<ByteString> erased = records.erasedLater();
     if (erased.isEmpty()) {
       return Manifests.hash(backup);
-    } else if (!leavesOutErased) {
-      warn(
-          ERASURES,
-          "the restore brings back ids that were erased after this backup: %d. Erase them again, or restore into another empty cluster with --without-erased"
-              .formatted(erased.size()));
-      return Manifests.hash(backup);
     }
     warn(
         ERASURES,
         "the restore leaves out the ids that were erased after this backup: " + erased.size());
-    records.leaveOutErasedLater();
     String all = HexFormat.of().formatHex(ByteString.copyFrom(erased).toByteArray());
     return Manifests.hash(backup).concat(IdHashes.of(all));
   }
@@ -259,8 +245,8 @@ public final class Restore {
       return;
     } else if (status.getBackup().startsWith(Manifests.hash(backup))) {
       throw new Refusal(
-          "the restore of this backup has begun with other erased ids left out: repeat it with or"
-              + " without --without-erased, as it began, or "
+          "the source knows other erasures than when this restore began, so the shards may have"
+              + " entities that are erased: "
               + START_AGAIN);
     }
     throw new Refusal(

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.base.ShardingDispatcher;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.entity.once.CallOutcomes;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
+import io.troupe.sharding.internal.node.PausedKinds;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.Delivery;
@@ -82,7 +83,7 @@ public final class NodeCalls {
    * Returns the name under which a kind of call counts as an entity type when leaders are chosen.
    */
   public static String asType(String kind) {
-    return "call:" + kind;
+    return PausedKinds.TYPE_PREFIX + kind;
   }
 
   /**

@@ -30,6 +30,7 @@ import io.troupe.sharding.internal.migration.copy.to.DestinationIndex;
 import io.troupe.sharding.internal.migration.copy.to.LookAlikes;
 import io.troupe.sharding.internal.migration.copy.to.PluginDestination;
 import io.troupe.sharding.internal.migration.copy.to.RowsLeftBehind;
+import io.troupe.sharding.internal.migration.export.ErasureWatch;
 import io.troupe.sharding.internal.migration.export.ExportReader;
 import io.troupe.sharding.internal.migration.export.Scope;
 import io.troupe.sharding.internal.migration.export.StoreReader;
@@ -48,7 +49,6 @@ import io.troupe.sharding.internal.node.plugins.projection.ProjectionStates;
 import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,35 +77,29 @@ public final class Copies {
   private final StoreReader reader;
   private final ScratchSpace scratch;
 
-  private final boolean leavesOutErased;
-
   public Copies(org.apache.pekko.actor.typed.ActorSystem<?> system) {
-    this(system, false);
-  }
-
-  /**
-   * @param leavesOutErased whether the store takes nothing of an id that it has erased
-   */
-  public Copies(org.apache.pekko.actor.typed.ActorSystem<?> system, boolean leavesOutErased) {
-    this.leavesOutErased = leavesOutErased;
     this.system = Adapter.toClassic(system);
     this.store = StoreNode.get(system);
     this.reader = new StoreReader(system);
     this.scratch = ScratchSpace.read(system.settings().config());
   }
 
-  /** Adds the records of an exported file to the store. */
-  public Copied importFrom(Path file, Job job) throws IOException {
+  /**
+   * Adds the records of an exported file to the store.
+   *
+   * @param mayCall whether the operator has decided about the calls that the file may cause
+   */
+  public Copied importFrom(Path file, boolean mayCall, Job job) throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException("it is a directory; " + ExportReader.NO_TABLES);
     }
-    StoreRows storeRows = new StoreRows(store.run(), reader.shards());
+    StoreRecords records = new StoreRecords(reader.shards(), /* leavesOutErased= */ true);
+    StoreRows storeRows = new StoreRows(store.run(), records);
     Refusals refusals = new Refusals();
-    ErasedEntities erased =
-        new ErasedEntities(new StoreRecords(storeRows.shards()), refusals, leavesOutErased);
+    ErasedEntities erased = new ErasedEntities(records, refusals);
     StoreDestination destination =
         new StoreDestination(
-            system, store.run(), storeRows.shards(), "", "", /* comparesBytes= */ false, erased);
+            system, store.run(), records, "", "", /* comparesBytes= */ false, erased);
     ProjectionImport projections =
         new ProjectionImport(
             destination.records(),
@@ -132,6 +126,12 @@ public final class Copies {
             });
       }
 
+      if (rows.hasDeliveries() && !mayCall) {
+        throw new Refusal(
+            "the file has sends, timers or calls, by which this cluster may call other systems. For"
+                + " a trial, add --pause-calls (ShardingAdmin.pausingCalls); if this cluster takes"
+                + " over, add --allow-calls (ShardingAdmin.allowingCalls)");
+      }
       copy.check();
       job.beginChanges();
       store.bootstrap().foreignNodes().noteRestored();
@@ -150,21 +150,21 @@ public final class Copies {
       throw new Refusal("name a journal to copy from, or a state store alone");
     }
     AdapterCheck.require(system.settings().config(), source);
-    Shards shards = reader.shards();
+    StoreRecords records = new StoreRecords(reader.shards(), /* leavesOutErased= */ true);
 
     try (Tables tables = new Tables(system, source)) {
-      Copied copied = copyFrom(source, tables, shards, job);
+      Copied copied = copyFrom(source, tables, records, job);
       TypeFilter types = new TypeFilter(source);
       // An id without a type may have been meant for a chosen one.
       List<String> named =
           source.ids().stream().filter(id -> types.includes(id) || !id.contains("|")).toList();
-      copied = UnmatchedIds.addTo(copied, named, new StoreRecords(shards));
+      copied = UnmatchedIds.addTo(copied, named, records);
       return withWarnings(copied, types.warningsOfNamedIds());
     }
   }
 
   /** Does the same through tables that stay open, also into a store that is closed. */
-  public Copied copyFrom(CopySource source, Tables tables, Shards shards, Job job)
+  public Copied copyFrom(CopySource source, Tables tables, StoreRecords records, Job job)
       throws IOException {
     SourceIndex index = indexOf(source, tables);
     Optional<SourceEvents> events =
@@ -173,7 +173,7 @@ public final class Copies {
             .filter(id -> tables.events(Tables.Use.READING).isEmpty())
             .map(id -> OtherPlugins.journalToRead(system, id))
             .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
-    Copied copied = copyFrom(source, index, tables, events, shards, job);
+    Copied copied = copyFrom(source, index, tables, events, records, job);
     return withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
   }
 
@@ -200,7 +200,7 @@ public final class Copies {
             QueryIndex.ofIds(system, readJournal),
             new Tables(system, CopySource.empty()),
             Optional.of(events),
-            Blocking.await(store.shards().open()),
+            new StoreRecords(Blocking.await(store.shards().open()), /* leavesOutErased= */ true),
             job);
     return new Copied(copied.ids(), copied.events(), copied.refused());
   }
@@ -210,7 +210,7 @@ public final class Copies {
       SourceIndex index,
       Tables tables,
       Optional<SourceEvents> events,
-      Shards shards,
+      StoreRecords records,
       Job job)
       throws IOException {
     String journal = source.journal().orElse("");
@@ -220,12 +220,11 @@ public final class Copies {
         new StoreDestination(
             system,
             store.run(),
-            shards,
+            records,
             journal,
             source.stateStore().orElse(""),
             comparesBytes,
-            new ErasedEntities(new StoreRecords(shards), refusals, leavesOutErased));
-    StoreRecords records = destination.records();
+            new ErasedEntities(records, refusals));
     TypeFilter types = new TypeFilter(source);
 
     CopyNotes notes = new CopyNotes(records, journal, types);
@@ -284,26 +283,20 @@ public final class Copies {
       throws IOException {
     StoreContract.COPIES.require(system);
     StoreRecords records = new StoreRecords(reader.shards());
-    try (Tables tables = new Tables(system, plugins);
-        PluginDestination destination =
-            new PluginDestination(system, plugins, tables, records, /* comparesWriters= */ false)) {
-      Copied copied =
-          reader.onLatestCut(() -> {
-            RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
-            DestinationIndex index = new DestinationIndex(system, plugins);
-            Copied written =
-                copyTo(
-                    plugins,
-                    destination,
-                    destination.collations(),
-                    index,
-                    rows,
-                    new Refusals(),
-                    job);
-            return withWarnings(written, index.noteOffsets(records, store.run(), job));
-          });
-      return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
-    }
+    return reader.onLatestCut(() -> {
+      try (Tables tables = new Tables(system, plugins);
+          PluginDestination destination =
+              new PluginDestination(
+                  system, plugins, tables, records, /* comparesWriters= */ false)) {
+        RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
+        DestinationIndex index = new DestinationIndex(system, plugins);
+        Copied copied =
+            copyTo(
+                plugins, destination, destination.collations(), index, rows, new Refusals(), job);
+        copied = withWarnings(copied, index.noteOffsets(records, store.run(), job));
+        return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
+      }
+    });
   }
 
   /**
@@ -337,6 +330,7 @@ public final class Copies {
       Refusals refusals,
       Job job)
       throws IOException {
+    ErasureWatch erasures = reader.watchErasures();
     TypeFilter types = new TypeFilter(plugins);
 
     try (Staging staging = new Staging(destination, scratch);
@@ -345,6 +339,7 @@ public final class Copies {
       reader.read(
           Scope.ALL,
           record -> {
+            erasures.requireNoneKnown();
             if (!OwnStates.include(record.getState().getPersistenceId())) {
               rows.add(record);
               index.add(record);
@@ -362,7 +357,10 @@ public final class Copies {
       List<String> ofTags = index.requireNoSharedTag(job);
       List<String> ofSpellings = alike.refuse(refusals);
       copy.check();
+      erasures.requireNone();
+      copy.beforeEachWrite(erasures::requireNoneKnown);
       Copied copied = withWarnings(withWarnings(copy.write(), rows.warnings()), ofTags);
+      erasures.requireNone(); // the next attempt names an erased id that this one has written
       return withWarnings(copied, ofSpellings);
     }
   }

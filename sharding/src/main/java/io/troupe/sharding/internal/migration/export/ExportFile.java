@@ -47,8 +47,10 @@ final class ExportFile implements Closeable {
     return new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
   }
 
-  void complete() throws IOException {
+  /** Names the file, unless a last check throws. */
+  void complete(Runnable lastCheck) throws IOException {
     channel.force(true);
+    lastCheck.run();
     if (!FreeNames.give(partial, file)) {
       throw taken(file);
     }

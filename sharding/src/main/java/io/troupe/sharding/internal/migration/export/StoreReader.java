@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.backup.NodeBackups;
 import io.troupe.sharding.internal.backup.cut.Cut;
 import io.troupe.sharding.internal.base.LeaseIds;
 import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.job.Blocking;
@@ -49,11 +50,13 @@ public final class StoreReader {
   }
 
   private final ShardAccess access;
+  private final RingView ring;
   private final NodeBackups backups;
   private final FileAccess fileAccess;
 
   public StoreReader(ActorSystem<?> system) {
     this.access = StoreNode.get(system).shards();
+    this.ring = StoreNode.get(system).ring();
     this.backups = BackupModule.backupsOf(system);
     this.fileAccess = FileAccess.read(system.settings().config());
   }
@@ -66,6 +69,7 @@ public final class StoreReader {
   private Copied write(Path path, Scope scope, Job job) throws IOException {
     try (ExportFile file = new ExportFile(path, fileAccess)) {
       job.onStop(file::abandon);
+      ErasureWatch erasures = watchErasures();
       boolean isAtLevel8 = shards().all().getFirst().supports(Feature.KEYS_BY_NAME);
       ExportWriter writer =
           new ExportWriter(
@@ -74,13 +78,16 @@ public final class StoreReader {
       read(
           scope,
           /* withLeftOut= */ true,
-          record -> add(withSeed(record), scope, writer),
+          record -> {
+            erasures.requireNoneKnown();
+            add(withSeed(record), scope, writer);
+          },
           job::report);
       if (writer.isEmpty()) {
         scope.refuseIfNamed();
       }
       Copied counts = writer.end();
-      file.complete();
+      file.complete(erasures::requireNone);
       return counts;
     }
   }
@@ -130,12 +137,18 @@ public final class StoreReader {
         part, MAX_START_WAIT, "the store is not open on this node: see `troupe status`");
   }
 
-  /** Repeats work whose cut is lost, as by an erasure. */
+  /** Waits until the store is open. Call it before {@link #read}, within {@link #onLatestCut}. */
+  public ErasureWatch watchErasures() {
+    shards();
+    return new ErasureWatch(ring.client());
+  }
+
+  /** Repeats work whose cut is lost, or may have an entity that is erased by now. */
   public <T> T onLatestCut(Attempt<T> attempt) throws IOException {
     for (int cuts = 1; ; cuts++) {
       try {
         return attempt.run();
-      } catch (Cut.Lost lost) {
+      } catch (Cut.Lost | ErasureWatch.Outdated lost) {
         if (cuts == MAX_CUTS) {
           throw new IOException(lost.getMessage(), lost);
         }

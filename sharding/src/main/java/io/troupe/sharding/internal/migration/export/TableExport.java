@@ -68,12 +68,17 @@ public final class TableExport {
   /** Writes a new directory. May be called again if its cut is lost. */
   public ExportedTables write(StoreReader reader, Path directory, Scope scope) throws IOException {
     Config config = system.settings().config();
+    batch.clear();
+    batchBytes = 0;
+    writtenRecords = 0;
     try (TableFiles files = new TableFiles(directory, FileAccess.read(config));
         SavedEntities entities = new SavedEntities(ScratchSpace.read(config), new SampleOrder(0))) {
       job.onStop(files::abandon);
+      ErasureWatch erasures = reader.watchErasures();
       reader.read(
           scope,
           record -> {
+            erasures.requireNoneKnown();
             if (!record.hasDelivery() && !OwnStates.include(Scope.idOf(record))) {
               entities.add(record);
             }
@@ -84,6 +89,7 @@ public final class TableExport {
       }
       TableLines lines = new TableLines(system, files);
       entities.drain(entity -> {
+        erasures.requireNoneKnown();
         batch.add(entity);
         batchBytes += entity.bytes();
         if (batch.size() == ENTITIES_IN_TURN || batchBytes >= BYTES_IN_TURN) {
@@ -91,7 +97,7 @@ public final class TableExport {
         }
       });
       writeBatch(lines, entities.records());
-      files.complete();
+      files.complete(erasures::requireNone);
       if (lines.counts().gaps() > 0) {
         job.notePartial();
       }

@@ -124,7 +124,8 @@ final class TableFiles implements Closeable {
         : safe + "." + UUID.nameUUIDFromBytes(type.getBytes(UTF_8));
   }
 
-  void complete() throws IOException {
+  /** Names the directory, unless a last check throws. */
+  void complete(Runnable lastCheck) throws IOException {
     // A query fails on a missing file, so this table exists also without a line.
     caveats();
     for (Open file : files) {
@@ -133,6 +134,7 @@ final class TableFiles implements Closeable {
       file.channel().close();
     }
     Directories.sync(partial);
+    lastCheck.run();
     rename();
     Directories.sync(parent);
   }

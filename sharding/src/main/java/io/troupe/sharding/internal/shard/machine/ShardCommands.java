@@ -26,6 +26,9 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
   private static final Reply UPLOAD_LOST =
       Replies.refused(Refused.Reason.UPLOAD_LOST, "pieces of the command are missing");
 
+  private static final Reply ERASED =
+      Replies.refused(Refused.Reason.NOT_NEXT, "this persistence id was erased");
+
   /** An import or a copy is no persistent actor, so its snapshots and deletions name no run. */
   private static final long RUN_OF_COPY = 0;
 
@@ -60,6 +63,12 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
     } else if (parts.sealing.refuses(command)) {
       return Sealing.REFUSAL;
     }
+    return command.getUnlessErased()
+        ? parts.erasedIds.withoutErased(command).map(it -> dispatch(it, index)).orElse(ERASED)
+        : dispatch(command, index);
+  }
+
+  private Reply dispatch(Command command, long index) {
     return switch (command.getBodyCase()) {
       case LOAD -> {
         parts.views.startOver();

@@ -31,6 +31,7 @@ public final class Copy implements Closeable {
   private final LongAdder missingCount = new LongAdder();
   private final LongAdder histories = new LongAdder();
   private final LongAdder notScanned = new LongAdder();
+  private Runnable beforeEachWrite = () -> {};
   private long ids;
 
   /** Offsets of the source at which something must happen between two events. */
@@ -129,6 +130,11 @@ public final class Copy implements Closeable {
     return notScanned.sum() > 0;
   }
 
+  /** Sets a check that may end {@link #write} by throwing. It runs often, and must not block. */
+  public void beforeEachWrite(Runnable check) {
+    beforeEachWrite = check;
+  }
+
   /** Writes what was checked. */
   public Copied write() throws IOException {
     return write(Marks.NONE);
@@ -147,6 +153,7 @@ public final class Copy implements Closeable {
         tasks.awaitAll();
         marks.reach(order);
       }
+      beforeEachWrite.run();
       History one = History.parseFrom(value);
       if (!refusals.has(one.getPersistenceId())) {
         appender.add(one, one.getEvents(0));
@@ -160,7 +167,13 @@ public final class Copy implements Closeable {
     }
     long left = Math.max(0, ids - refusals.all().size());
     Counter done = new Counter(job::report, "writing snapshots, states and deletions", left);
-    forEach(checked, done, entity -> destination.finish(entity, written));
+    forEach(
+        checked,
+        done,
+        entity -> {
+          beforeEachWrite.run();
+          destination.finish(entity, written);
+        });
     return new Copied(
         histories.sum(),
         written.events().sum(),

@@ -36,6 +36,8 @@ public final class Refusals {
       }
     } catch (RefusedIdException refused) {
       add(id, String.valueOf(refused.getMessage()));
+    } catch (ErasedIdException _) {
+      leaveOut(id);
     }
   }
 
@@ -43,9 +45,17 @@ public final class Refusals {
     return reasons.containsKey(id) || leftOut.contains(id);
   }
 
-  /** Has an id left alone as the operator wishes. That is no refusal, and has no limit. */
+  /** Has an erased id left alone. That is no refusal, and only the erasures limit their number. */
   public synchronized void leaveOut(String id) {
     leftOut.add(id);
+  }
+
+  public synchronized boolean isLeftOut(String id) {
+    return leftOut.contains(id);
+  }
+
+  public synchronized int leftOutCount() {
+    return leftOut.size();
   }
 
   public synchronized void add(String id, String why) {

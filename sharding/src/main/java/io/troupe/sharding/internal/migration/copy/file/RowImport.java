@@ -127,6 +127,11 @@ public final class RowImport implements Closeable {
     }
   }
 
+  /** Returns whether the file has sends, timers or calls. */
+  public boolean hasDeliveries() {
+    return hasDeliveries;
+  }
+
   public Copied run(Rest rest, Consumer<Progress> progress) throws IOException {
     if (hasDeliveries) {
       inTasks(
@@ -250,7 +255,8 @@ public final class RowImport implements Closeable {
             ? "the store has some of its events, so it cannot be told which of its sends and"
                 + " timers have taken effect"
             : "the store holds other sends or timers for it, of an import that has not ended, or"
-                + " the file has a timer twice: erase the entity, and import again");
+                + " the file has a timer twice: drop those that `troupe entity TYPE ID` shows, and"
+                + " import again");
   }
 
   private void write(String id, List<BackupRecord> receipts) {

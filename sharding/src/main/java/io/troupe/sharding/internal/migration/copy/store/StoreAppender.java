@@ -13,7 +13,6 @@ import io.troupe.sharding.internal.proto.store.CopiedEvents;
 import io.troupe.sharding.internal.proto.store.CopyEvents;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -166,7 +165,8 @@ final class StoreAppender implements Destination.Appender {
    */
   private long unusedTime() {
     if (!isImport && !hasAskedShards) {
-      reached.accumulate(copy(store.furthestShard(), source, List.of()).getClock());
+      Command nothing = copyOf(source, List.of()).build();
+      reached.accumulate(Blocking.await(store.furthestShard().write(nothing)).getClock());
       hasAskedShards = true;
     }
     return Math.max(reached.get(), run.currentMicros());
@@ -181,7 +181,7 @@ final class StoreAppender implements Destination.Appender {
 
   /** If the shard refuses the parts together, they are sent one by one, to find the cause. */
   private void write(List<CopiedEvents> parts) {
-    Reply reply = copy(shardOf(store, parts.getFirst()), source, parts);
+    Reply reply = store.tryWrite(idOf(parts.getFirst()), copyOf(source, parts));
     reached.accumulate(reply.getClock());
     if (!reply.hasRefused()) {
       parts.forEach(part -> written.add(part.getAppend().getEventsCount()));
@@ -197,19 +197,17 @@ final class StoreAppender implements Destination.Appender {
     }
   }
 
-  private static Shard shardOf(StoreRecords store, CopiedEvents part) {
-    return store.shards().of(part.getAppend().getPersistenceId());
+  private static String idOf(CopiedEvents part) {
+    return part.getAppend().getPersistenceId();
   }
 
-  private static Reply copy(Shard shard, long source, List<CopiedEvents> parts) {
-    CopyEvents.Builder copy = CopyEvents.newBuilder().setSource(source).addAllParts(parts);
-    return Blocking.await(shard.write(Command.newBuilder().setCopyEvents(copy).build()));
+  private static Command.Builder copyOf(long source, List<CopiedEvents> parts) {
+    return Command.newBuilder()
+        .setCopyEvents(CopyEvents.newBuilder().setSource(source).addAllParts(parts));
   }
 
   /** Writes one part, and returns the time that the shard's offsets have reached. */
   static long write(StoreRecords store, long source, CopiedEvents part) {
-    Reply reply = copy(shardOf(store, part), source, List.of(part));
-    StoreRecords.require(reply);
-    return reply.getClock();
+    return store.write(idOf(part), copyOf(source, List.of(part))).getClock();
   }
 }

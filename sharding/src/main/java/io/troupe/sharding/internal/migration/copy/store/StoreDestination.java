@@ -20,7 +20,6 @@ import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
-import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.util.List;
@@ -56,14 +55,14 @@ public final class StoreDestination implements Destination {
   public StoreDestination(
       ActorSystem system,
       NodeRun run,
-      Shards shards,
+      StoreRecords store,
       String journal,
       String stateStore,
       boolean comparesBytes,
       ErasedEntities erased) {
     this.erased = erased;
     this.run = run;
-    this.store = new StoreRecords(shards);
+    this.store = store;
     this.objects = new StoredObjects(system);
     this.states = new StoreStates(store, objects, stateStore);
     this.remembered = new RememberedEntities(store, objects);
@@ -214,7 +213,7 @@ public final class StoreDestination implements Destination {
   }
 
   private void requireNothingWaiting(String id) {
-    new StoreRows(run, store.shards())
+    new StoreRows(run, store)
         .read(
             id,
             page -> {

@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.migration.copy.core.ErasedIdException;
 import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.plugins.journal.Results;
@@ -39,8 +41,17 @@ import java.util.stream.Stream;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.Parser;
 
-/** Reads and writes the records of the running store, one id at a time. All methods block. */
-public record StoreRecords(Shards shards) {
+/**
+ * Reads and writes the records of the running store, one id at a time. All methods block.
+ *
+ * @param leavesOutErased whether the shards refuse its writes for an erased id (I112)
+ */
+public record StoreRecords(Shards shards, boolean leavesOutErased) {
+
+  public StoreRecords(Shards shards) {
+    this(shards, /* leavesOutErased= */ false);
+  }
+
   public Pace pace() {
     return shards.all().getFirst().pace();
   }
@@ -213,19 +224,35 @@ public record StoreRecords(Shards shards) {
     return passed;
   }
 
+  /**
+   * Returns whether an id is erased, and has neither events nor a state again.
+   *
+   * @param here its {@linkplain #describe description}
+   */
+  boolean isErased(String id, Done here) {
+    return here.getWasErased()
+        && here.getNewest() == 0
+        && !OwnStates.include(id)
+        && state(id).isEmpty();
+  }
+
+  /** Sends a command to the shard of an id. It may name further ids of that shard. */
   public Reply tryWrite(String id, Command.Builder command) {
-    return Blocking.await(shards.of(id).write(command.build()));
+    Shard shard = shards.of(id);
+    command.setUnlessErased(
+        leavesOutErased && !OwnStates.include(id) && shard.supports(Feature.UNLESS_ERASED));
+    return Blocking.await(shard.write(command.build()));
   }
 
-  public void write(String id, Command.Builder command) {
-    require(tryWrite(id, command));
-  }
-
-  public static void require(Reply reply) {
-    if (reply.hasRefused()) {
+  public Reply write(String id, Command.Builder command) {
+    Reply reply = tryWrite(id, command);
+    if (reply.hasRefused() && leavesOutErased && isErased(id, describe(id))) {
+      throw new ErasedIdException();
+    } else if (reply.hasRefused()) {
       throw new RefusedIdException(
           "it was in use during the import: " + reply.getRefused().getMessage());
     }
+    return reply;
   }
 
   private static <M> M parse(Item item, Parser<M> parser) {

@@ -9,22 +9,20 @@ import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.proto.rows.ReadDeliveries;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
-import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.client.Shards;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** The keys, sends and timers of the running store, as an import sees them. All methods block. */
-public record StoreRows(NodeRun run, Shards shards) {
+public record StoreRows(NodeRun run, StoreRecords store) {
   /** Returns whether all nodes understand a feature. */
   public boolean supports(Feature feature) {
-    return shards.all().getFirst().supports(feature);
+    return store.shards().all().getFirst().supports(feature);
   }
 
   /** Visits the sends and timers of an id, a page at a time. */
   public void read(String id, Consumer<List<Delivery>> visitor) {
-    Shard shard = shards.of(id);
+    Shard shard = store.shards().of(id);
     ReadDeliveries.Builder query = ReadDeliveries.newBuilder().setPersistenceId(id);
     boolean hasMore = true;
     while (hasMore) {
@@ -41,9 +39,6 @@ public record StoreRows(NodeRun run, Shards shards) {
   /** Returns how many receipts were stored. */
   public long write(String id, ImportRows.Builder step) {
     step.setPersistenceId(id).setTime(run.currentMillis());
-    Reply reply =
-        Blocking.await(shards.of(id).write(Command.newBuilder().setImportRows(step).build()));
-    StoreRecords.require(reply);
-    return reply.getDone().getNewest();
+    return store.write(id, Command.newBuilder().setImportRows(step)).getDone().getNewest();
   }
 }

@@ -4,6 +4,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
+import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
@@ -17,6 +18,8 @@ import io.troupe.sharding.internal.shard.machine.records.Uploads;
 import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Removes all that a shard has of a persistence id or an entity. A hash of the id stays, by which
@@ -125,6 +128,33 @@ public record ErasedIds(
         && events.stream(id).equals(StreamRecord.getDefaultInstance())
         && overlay.get(keys.state(id)).isEmpty()
         && events.erasedNumber(id).isPresent();
+  }
+
+  /**
+   * Returns what a command with {@code unless_erased} may still do; empty if it must be refused
+   * (I112).
+   */
+  public Optional<Command> withoutErased(Command command) {
+    if (command.hasRemember() && !command.getRemember().getForget()) {
+      Remember all = command.getRemember();
+      List<String> kept =
+          all.getEntityIdsList().stream()
+              .filter(id -> !isEmptyAfterErasure(all.getType() + "|" + id))
+              .toList();
+      return Optional.of(
+          command.toBuilder()
+              .setRemember(all.toBuilder().clearEntityIds().addAllEntityIds(kept))
+              .build());
+    }
+    return Optional.of(command)
+        .filter(it -> !CommandTraits.namesErased(it, this::isEmptyAfterErasure));
+  }
+
+  /** An actor that has only recovered since the erasure is no reason to bring the old data back. */
+  private boolean isEmptyAfterErasure(String id) {
+    return events.erasedNumber(id).isPresent()
+        && events.stream(id).getNewest() == 0
+        && overlay.get(keys.state(id)).isEmpty();
   }
 
   public Reply forget(EraseEntity entity) {

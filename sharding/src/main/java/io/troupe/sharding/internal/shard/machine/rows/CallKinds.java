@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.rows.StoredCalls;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,6 +18,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the number of a shard's calls of each kind, and the kinds that are paused. */
 public final class CallKinds {
+  /**
+   * The exception that marks a restore's pause of all calls. No kind of call can have this name.
+   * Pausing or resuming all calls removes it with the other exceptions.
+   */
+  public static final String RESTORED = "(restored)";
+
   private final RowKeys keys;
   private final Overlay overlay;
   private final Digest digest;
@@ -34,6 +41,11 @@ public final class CallKinds {
 
   public static boolean isPaused(PausedCalls paused, String kind) {
     return paused.getAll() != paused.getExceptionsList().contains(kind);
+  }
+
+  /** Returns the kinds that are paused or resumed by name. */
+  public static List<String> namedIn(PausedCalls paused) {
+    return paused.getExceptionsList().stream().filter(kind -> !kind.equals(RESTORED)).toList();
   }
 
   boolean isPaused(String kind) {

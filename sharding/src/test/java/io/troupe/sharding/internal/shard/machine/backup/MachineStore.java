@@ -313,7 +313,8 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
       throws IOException {
     Map<String, T> all = new TreeMap<>();
     try (SavedEntities saved = new SavedEntities(new ScratchSpace(scratch), new SampleOrder(0))) {
-      ChainReader.of(new Catalog(target), backup, LaterErasures.NONE, step -> {})
+      Catalog catalog = new Catalog(target);
+      ChainReader.of(catalog, backup, LaterErasures.after(backup, catalog), step -> {})
           .readInto((id, record, isOfFullBackup) -> saved.add(record));
       saved.drain(entity -> assertThat(all.put(entity.id(), value.apply(entity))).isNull());
     } catch (InterruptedException e) {

@@ -32,14 +32,17 @@ import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.junit.jupiter.api.RepeatedTest;
@@ -52,13 +55,17 @@ import troupe.shaded.protobuf.ByteString;
 
 /**
  * Random histories are backed up and restored. The model is the old store itself: at each backup,
- * all that queries find in it is noted. {@code -Dseed=N} repeats a run.
+ * all that queries find in it is noted, and what was erased since the backup before. {@code
+ * -Dseed=N} repeats a run.
  */
 class RoundTripTest {
   private static final long HOUR = TimeUnit.HOURS.toMillis(1);
   private static final List<Integer> SHARDS = List.of(2, 3, 7, 13);
 
   @TempDir private Path directory;
+
+  /** The ids that were erased since the last backup. */
+  private final Set<String> erased = new HashSet<>();
 
   private Random random;
   private long millis = 1_800_000_000_000L;
@@ -93,9 +100,13 @@ class RoundTripTest {
       }
       for (int generation = 0; generation < generations; generation++) {
         Map<Manifest, Map<String, Object>> views = new LinkedHashMap<>();
+        Map<Manifest, Set<String>> erasures = new LinkedHashMap<>();
         for (int backup = 0; backup < 4; backup++) {
+          erased.clear();
           change(store, random.nextInt(150));
-          views.put(store.backUp(target, random.nextInt(8) == 0, clock(), random), store.view());
+          Manifest taken = store.backUp(target, random.nextInt(8) == 0, clock(), random);
+          views.put(taken, store.view());
+          erasures.put(taken, Set.copyOf(erased));
         }
         millis += random.nextInt(1_000) * HOUR; // the old store runs on
         change(store, 30);
@@ -106,7 +117,10 @@ class RoundTripTest {
         store.loadBesideLog(loadsBesideLog);
         restoreWithInterruptions(store, target, chosen);
 
-        requireEqual(store.view(), Objects.requireNonNull(views.get(chosen)));
+        Set<String> gone = erasedAfter(chosen, erasures);
+        requireEqual(
+            without(gone, store.view()), without(gone, Objects.requireNonNull(views.get(chosen))));
+        requireNothingOf(gone, store.view());
         requireSameWithoutRestore(store.view(), target, chosen);
         requireOffsetsToResume(store);
         requireNewOffsetsBeyond(store, passed);
@@ -117,6 +131,36 @@ class RoundTripTest {
     } finally {
       store.close();
     }
+  }
+
+  private static Set<String> erasedAfter(Manifest chosen, Map<Manifest, Set<String>> erasures) {
+    return erasures.entrySet().stream()
+        .dropWhile(backup -> !backup.getKey().equals(chosen))
+        .skip(1)
+        .flatMap(backup -> backup.getValue().stream())
+        .collect(Collectors.toSet());
+  }
+
+  private static Map<String, Object> without(Set<String> ids, Map<String, Object> view) {
+    Map<String, Object> rest = new TreeMap<>();
+    view.forEach((asked, found) -> {
+      if (asked.startsWith("by offset")) {
+        rest.put(
+            asked,
+            ((List<?>) found)
+                .stream().filter(it -> !ids.contains(((Item) it).getPersistenceId())).toList());
+      } else if (!ids.contains(asked.replaceFirst(".* \\|?", ""))) {
+        rest.put(asked, found);
+      }
+    });
+    return rest;
+  }
+
+  /** A full backup lists no erasure of an entity that was only remembered. */
+  private static void requireNothingOf(Set<String> ids, Map<String, Object> view) {
+    Map<String, Object> stored = new TreeMap<>(view);
+    stored.keySet().removeIf(asked -> asked.startsWith("remembered"));
+    requireEqual(stored, without(ids, stored));
   }
 
   /** A rehearsal and a mend read the chain by themselves. */
@@ -195,6 +239,7 @@ class RoundTripTest {
                 id, random.nextInt(4) == 0 ? indexStates() : claim(id, random.nextLong(), 1));
         case 9 -> {
           if (random.nextInt(3) == 0) {
+            erased.add(id);
             store.write(id, Commands.erase(id));
             store.write(type + "|" + entity, Commands.eraseEntity(type, entity));
           }

@@ -53,9 +53,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -214,19 +212,16 @@ class RowsRoundTripTest {
       throws IOException {
     MachineStore store = newStore(3);
     for (int shards : List.of(7, 2)) {
-      Map<Manifest, Set<Object>> moments = new LinkedHashMap<>();
+      MachineStore old = store;
       for (int backup = 0; backup < 4; backup++) {
         for (int changes = 0; changes < 60; changes++) {
-          change(store);
+          change(old);
         }
-        moments.put(backUp(store), rowsOf(store));
-      }
-      long passed = store.passed();
-      for (Map.Entry<Manifest, Set<Object>> moment : moments.entrySet()) {
-        store = restored(moment.getKey(), shards);
-        assertThat(rowsOf(store)).as("seed %d", seed).isEqualTo(moment.getValue());
+        store = restored(backUp(old), shards); // now, as later backups would bring their erasures
+        assertThat(rowsOf(store)).as("seed %d", seed).isEqualTo(rowsOf(old));
         assertThat(due(store)).noneMatch(delivery -> delivery.getFailures() > 0);
       }
+      long passed = old.passed();
       store(store, "a|0", rows().addSends(send("b|new", "later")));
       assertThat(waiting(store, "a|0"))
           .filteredOn(send -> send.getId().getReceiver().equals("b|new"))

@@ -9,6 +9,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.FrozenState;
+import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadIds;
@@ -55,6 +56,30 @@ class ErasedIdsTest {
     assertThat(HexFormat.of().formatHex(erase("a|1").getErase().toByteArray()))
         .isEqualTo(
             Files.readString(Path.of("src/test/resources/golden/erase-level-6.txt")).strip());
+  }
+
+  private static Command unlessErased(Command command) {
+    return command.toBuilder().setUnlessErased(true).build();
+  }
+
+  @Test
+  void the_write_of_a_copy_has_the_golden_bytes_of_level_8() throws IOException {
+    assertThat(HexFormat.of().formatHex(unlessErased(Command.getDefaultInstance()).toByteArray()))
+        .isEqualTo(
+            Files.readString(Path.of("src/test/resources/golden/unless-erased-level-8.txt"))
+                .strip());
+  }
+
+  @Test
+  void a_copy_cannot_write_an_erased_id_until_that_has_new_data() {
+    shard.apply(erase(ID));
+    shard.apply(claim(ID, 2, 2));
+
+    assertThat(shard.apply(unlessErased(putState(ID, 1, 3, "SECRET"))).hasRefused()).isTrue();
+    assertThat(shard.apply(unlessErased(putState("Person|new", 1, 4, "a"))).hasRefused()).isFalse();
+
+    shard.apply(putState(ID, 1, 5, "anew"));
+    assertThat(shard.apply(unlessErased(putState(ID, 2, 6, "later"))).hasRefused()).isFalse();
   }
 
   @Test

@@ -216,19 +216,15 @@ class CopyFromPluginsTest {
   }
 
   @Test
-  void a_copy_says_that_it_brings_an_erased_entity_back_and_can_leave_it_out() {
+  void a_copy_leaves_an_erased_entity_out() {
     write("Erased|anna", 1, 3);
     copy(SOURCE);
     io.troupe.rig.Jobs.done(store.admin().erase("Erased", "anna", progress -> {}));
 
-    Copied without = done(store.admin().withoutErased().copyFrom(SOURCE, progress -> {}));
+    Copied without = done(store.admin().copyFrom(SOURCE, progress -> {}));
     assertThat(without.warnings()).anyMatch(it -> it.contains("are left out: 1"));
     assertThat(without.refused()).doesNotContainKey("Erased|anna");
     assertThat(store.highest(JOURNAL, "Erased|anna")).isZero();
-
-    assertThat(copy(SOURCE).warnings())
-        .anyMatch(it -> it.contains("are back") && it.contains("Erased|anna"));
-    assertThat(store.highest(JOURNAL, "Erased|anna")).isEqualTo(3);
   }
 
   @Test

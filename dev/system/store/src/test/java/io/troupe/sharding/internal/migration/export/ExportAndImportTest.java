@@ -85,8 +85,7 @@ class ExportAndImportTest {
   }
 
   @Test
-  void an_import_says_that_it_brings_erased_entities_back_and_can_leave_them_out()
-      throws IOException {
+  void an_import_leaves_erased_entities_out() throws IOException {
     Path in = golden("Erased");
     done(store.admin().importFrom(in, UNSEEN));
     for (String id : List.of("änna", "kept")) {
@@ -94,15 +93,10 @@ class ExportAndImportTest {
           .isInstanceOf(AdminResult.Done.class);
     }
 
-    Copied without = done(store.admin().withoutErased().importFrom(in, UNSEEN));
+    Copied without = done(store.admin().importFrom(in, UNSEEN));
     assertThat(without.warnings()).singleElement().asString().contains("are left out: 2");
     assertThat(without.events() + without.snapshots() + without.states()).isZero();
     assertThat(store.highest(JOURNAL, "Erased|änna")).isZero();
-
-    assertThat(done(store.admin().importFrom(in, UNSEEN)).warnings())
-        .singleElement()
-        .asString()
-        .contains("are back: 2", "Erased|kept");
   }
 
   @Test
@@ -285,7 +279,9 @@ class ExportAndImportTest {
         };
 
     Job job = new Job(JobKind.COPY, "import", interrupting, Runnable::run);
-    assertThat(job.call(() -> new Copies(store.kit().system()).importFrom(in, job)))
+    assertThat(
+            job.call(
+                () -> new Copies(store.kit().system()).importFrom(in, /* mayCall= */ false, job)))
         .isInstanceOf(AdminResult.Unknown.class);
     List<String> written = store.tagged(ReplicatedReadJournal.IDENTIFIER, "Long");
     assertThat(written).isEqualTo(inTurns("Long").subList(0, written.size()));
