@@ -19,7 +19,10 @@ public enum Feature {
   BACKUP_MARKERS,
 
   /** A shard refuses what an import or a copy writes for an erased id. */
-  UNLESS_ERASED;
+  UNLESS_ERASED,
+
+  /** Each payload of an export has a checksum. */
+  EXPORT_CHECKSUMS;
 
   /** Returns whether a level, such as that of a peer or a message, has this feature. */
   public boolean isIn(int level) {

@@ -41,6 +41,7 @@ final class ExportWriter {
   private final Map<LineKind, Long> counts = new EnumMap<>(LineKind.class);
   private final List<String> namedLeftOut = new ArrayList<>();
   private long leftOutOfViews;
+  private boolean withChecksums;
   private @Nullable String openHistory;
 
   /** Writes the first line. */
@@ -65,10 +66,11 @@ final class ExportWriter {
               begin(LineKind.REMEMBERED)
                   .text("type", record.getRemembered().getType())
                   .text("entityId", record.getRemembered().getEntityId()));
-      case RECEIPT -> write(RowLines.write(begin(LineKind.KEY), record.getReceipt()));
+      case RECEIPT ->
+          write(RowLines.write(begin(LineKind.KEY), record.getReceipt(), withChecksums));
       case DELIVERY -> {
         Delivery delivery = record.getDelivery();
-        write(RowLines.write(begin(RowLines.kindOf(delivery)), delivery));
+        write(RowLines.write(begin(RowLines.kindOf(delivery)), delivery, withChecksums));
       }
       default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
     }
@@ -101,9 +103,9 @@ final class ExportWriter {
             .textUnlessEmpty("writer", record.getWriter())
             .textUnlessEmpty("adapterManifest", event.getManifest())
             .texts("tags", event.getTagsList())
-            .verbatim("payload", Payloads.write(event.getEvent()));
+            .verbatim("payload", Payloads.write(event.getEvent(), withChecksums));
     return event.hasMetadata()
-        ? line.verbatim("metadata", Payloads.write(event.getMetadata()))
+        ? line.verbatim("metadata", Payloads.write(event.getMetadata(), withChecksums))
         : line;
   }
 
@@ -114,7 +116,7 @@ final class ExportWriter {
             .text("id", saved.getPersistenceId())
             .number("sequenceNr", snapshot.getSequenceNr())
             .number("timestamp", snapshot.getTimestamp())
-            .verbatim("payload", Payloads.write(snapshot.getState()));
+            .verbatim("payload", Payloads.write(snapshot.getState(), withChecksums));
     if (snapshot.getMendedAt() > 0) {
       line.number("mendedAt", snapshot.getMendedAt());
     }
@@ -126,7 +128,7 @@ final class ExportWriter {
               .toList());
     }
     return snapshot.hasMetadata()
-        ? line.verbatim("metadata", Payloads.write(snapshot.getMetadata()))
+        ? line.verbatim("metadata", Payloads.write(snapshot.getMetadata(), withChecksums))
         : line;
   }
 
@@ -138,7 +140,7 @@ final class ExportWriter {
             .number("timestamp", state.getTimestamp())
             .textUnlessEmpty("tag", state.getTag());
     return state.hasState()
-        ? line.verbatim("payload", Payloads.write(state.getState()))
+        ? line.verbatim("payload", Payloads.write(state.getState(), withChecksums))
         : line.verbatim("deleted", "true");
   }
 
@@ -172,6 +174,11 @@ final class ExportWriter {
                     + " an import, repeat `troupe views leave-out VIEW TYPE ID` for each, or those"
                     + " views stay closed, and the entities' writes may fail")
                 .formatted(leftOutOfViews, String.join(", ", namedLeftOut)));
+  }
+
+  /** Gives each further payload a checksum, which no release before level 8 reads. */
+  void addChecksums() {
+    withChecksums = true;
   }
 
   boolean isEmpty() {

@@ -5,18 +5,24 @@ import io.troupe.sharding.internal.base.json.JsonText;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.util.Base64;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import troupe.shaded.protobuf.ByteString;
 
 /** Writes a serialized object in the most readable form that keeps each byte, and reads it. */
 final class Payloads {
+  private static final String CHECKSUM = "crc32c";
+
   private Payloads() {}
 
-  static String write(Serialized object) {
+  static String write(Serialized object, boolean withChecksum) {
     JsonLine json =
         new JsonLine()
             .number("serializer", object.getSerializerId())
             .textUnlessEmpty("manifest", object.getManifest());
     ByteString bytes = object.getPayload();
+    if (withChecksum) {
+      json.number(CHECKSUM, checksumOf(bytes));
+    }
     if (bytes.isValidUtf8()) {
       String text = bytes.toStringUtf8();
       if (text.chars().noneMatch(JsonText::isControl) && JsonScanner.isStructure(text)) {
@@ -38,8 +44,21 @@ final class Payloads {
                 (int) fields.number("serializer", Integer.MIN_VALUE, Integer.MAX_VALUE))
             .setManifest(fields.text("manifest", ""))
             .setPayload(bytes(fields));
+    if (fields.has(CHECKSUM)
+        && fields.number(CHECKSUM, 0, Long.MAX_VALUE) != checksumOf(object.getPayload())) {
+      throw JsonFields.wrong(
+          CHECKSUM,
+          "does not match, so the payload has changed since the export: take the original file, or"
+              + " remove that field if you have meant the change");
+    }
     fields.requireNoOthers();
     return object.build();
+  }
+
+  private static long checksumOf(ByteString bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes.asReadOnlyByteBuffer());
+    return crc.getValue();
   }
 
   private static ByteString bytes(JsonFields fields) {

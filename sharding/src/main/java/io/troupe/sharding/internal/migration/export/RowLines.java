@@ -29,7 +29,7 @@ final class RowLines {
 
   private RowLines() {}
 
-  static JsonLine write(JsonLine line, SavedReceipt saved) {
+  static JsonLine write(JsonLine line, SavedReceipt saved, boolean withChecksum) {
     Receipt receipt = saved.getReceipt();
     line.text("id", saved.getPersistenceId())
         .text("key", saved.getKey().getGiven())
@@ -39,7 +39,9 @@ final class RowLines {
     if (receipt.hasDigest()) {
       line.verbatim("digest", objectOf(receipt.getDigest()).toString());
     }
-    return receipt.hasReply() ? line.verbatim("payload", Payloads.write(receipt.getReply())) : line;
+    return receipt.hasReply()
+        ? line.verbatim("payload", Payloads.write(receipt.getReply(), withChecksum))
+        : line;
   }
 
   /** A call that has its outcome is a timer. */
@@ -50,7 +52,7 @@ final class RowLines {
     return delivery.getId().hasTimer() ? LineKind.TIMER : LineKind.SEND;
   }
 
-  static JsonLine write(JsonLine line, Delivery delivery) {
+  static JsonLine write(JsonLine line, Delivery delivery, boolean withChecksum) {
     DeliveryId id = delivery.getId();
     long due = Math.max(0, delivery.getDue());
     line.text("id", id.getPersistenceId());
@@ -69,7 +71,7 @@ final class RowLines {
       line.text("to", id.getReceiver()).number("timestamp", due);
     }
     line.textUnlessEmpty("seed", HexFormat.of().formatHex(delivery.getSeed().toByteArray()));
-    return line.verbatim("payload", Payloads.write(delivery.getCommand()));
+    return line.verbatim("payload", Payloads.write(delivery.getCommand(), withChecksum));
   }
 
   static SavedReceipt key(JsonFields fields) {

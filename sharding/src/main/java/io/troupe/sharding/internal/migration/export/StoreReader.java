@@ -75,6 +75,9 @@ public final class StoreReader {
           new ExportWriter(
               file.content(), isAtLevel8 ? ExportWriter.VERSION : ExportWriter.VERSION_OF_LEVEL_7);
 
+      if (shards().all().getFirst().supports(Feature.EXPORT_CHECKSUMS)) {
+        writer.addChecksums();
+      }
       read(
           scope,
           /* withLeftOut= */ true,

@@ -63,6 +63,16 @@ class ExportFormatTest {
         .withMessageContaining(message);
   }
 
+  @Test
+  void a_payload_must_match_its_checksum_if_it_has_one() throws IOException {
+    String file = Files.readString(GOLDEN.resolveSibling("export-7-checksums.jsonl"));
+    String changed = file.replace("123456789", "123456780");
+
+    assertThat(read(file.getBytes(UTF_8))).hasSize(1);
+    requireRefusal(changed.getBytes(UTF_8), "the payload has changed");
+    assertThat(read(changed.replaceFirst("\"crc32c\":\\d+,", "").getBytes(UTF_8))).hasSize(1);
+  }
+
   static Stream<String> sameFiles() throws IOException {
     String golden = Files.readString(GOLDEN);
     return Stream.of(

@@ -66,6 +66,7 @@ class ExportAndImportTest {
     return Files.readAllLines(file).stream()
         .skip(1) // the version
         .map(line -> line.replaceFirst("\"offset\":\"\\d+\",", ""))
+        .map(line -> line.replaceAll("\"crc32c\":\\d+,", ""))
         .toList();
   }
 
@@ -82,6 +83,18 @@ class ExportAndImportTest {
     assertThat(done(store.admin().export(out, "Whole", UNSEEN))).isEqualTo(counts(3, 4, 2, 2));
     assertThat(withoutOffsets(out)).containsExactlyInAnyOrderElementsOf(withoutOffsets(in));
     assertThat(done(store.admin().importFrom(out, UNSEEN))).isEqualTo(counts(3, 0, 0, 0));
+  }
+
+  @Test
+  void a_payload_that_a_tool_has_changed_is_refused() throws IOException {
+    Path out = files.resolve("out.jsonl");
+    done(store.admin().importFrom(golden("Exact"), UNSEEN));
+    done(store.admin().export(out, "Exact", UNSEEN));
+    Files.writeString(
+        out, Files.readString(out).replace("Exact", "Round").replace(":1.50", ":1.5"));
+
+    assertThat(refusal(store.admin().importFrom(out, UNSEEN))).contains("line ", "crc32c");
+    assertThat(store.highest(JOURNAL, "Round|berta")).isZero();
   }
 
   @Test
