@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.troupe.management.ManagementClient.Answer;
 import io.troupe.management.internal.server.Exchanges;
 import io.troupe.management.spi.HttpLimits;
@@ -247,7 +248,10 @@ class RoutesTest {
       JsonNode restore =
           empty.job("/troupe/restore", "{\"source\": \"%s\"}".formatted(target.toUri()));
 
-      assertThat(restore.get("result")).as(restore.toString()).isEqualTo(backup.get("result"));
+      ObjectNode restored = restore.get("result").deepCopy();
+      assertThat(restored.get("warnings").toString()).contains("troupe calls resume --all");
+      restored.putArray("warnings");
+      assertThat(restored).as(restore.toString()).isEqualTo(backup.get("result"));
       until("the event is shown", () -> empty.get(events).body(), body -> body.contains("kept"));
     }
   }

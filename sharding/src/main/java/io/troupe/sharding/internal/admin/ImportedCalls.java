@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.admin;
 
 import io.troupe.sharding.spi.Order;
 
-/** What an operator has said about the calls that an import may cause. */
+/** The choice of an operator for the calls that an import may cause. */
 public enum ImportedCalls {
   /** The import refuses a file with sends, timers or calls. */
   UNDECIDED,

@@ -129,8 +129,9 @@ public final class Copies {
       if (rows.hasDeliveries() && !mayCall) {
         throw new Refusal(
             "the file has sends, timers or calls, by which this cluster may call other systems. For"
-                + " a trial, add --pause-calls (ShardingAdmin.pausingCalls); if this cluster takes"
-                + " over, add --allow-calls (ShardingAdmin.allowingCalls)");
+                + " a trial, run `troupe import FILE --pause-calls`; if this cluster takes over,"
+                + " `troupe import FILE --allow-calls`. In Java, import with pausingCalls() or"
+                + " allowingCalls()");
       }
       copy.check();
       job.beginChanges();

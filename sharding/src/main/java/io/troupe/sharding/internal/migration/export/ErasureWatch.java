@@ -10,7 +10,7 @@ import io.troupe.sharding.internal.node.job.Blocking;
  */
 public final class ErasureWatch {
 
-  /** What the job has read may have an erased entity. */
+  /** The end of an attempt that may have read an entity which is erased by now. */
   static final class Outdated extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
