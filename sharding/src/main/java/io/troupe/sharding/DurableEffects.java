@@ -6,6 +6,8 @@ import io.troupe.sharding.internal.entity.once.CallOutcomes;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects.Kind;
 import io.troupe.sharding.internal.entity.once.OnceBehaviors;
+import io.troupe.sharding.internal.entity.views.code.FunctionDigest;
+import io.troupe.sharding.internal.entity.views.code.UnreadableCodeException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -72,6 +74,7 @@ public final class DurableEffects<M, E, S> {
 
   private final EntityTypeKey<M> type;
   private final Kind kind;
+  private final Class<?> stateClass;
   private final List<Rule<M, ?, S>> rules;
   private final List<View<?>> views;
   private final List<View.RowMaker<S, ?>> makers;
@@ -80,6 +83,7 @@ public final class DurableEffects<M, E, S> {
   private DurableEffects(
       EntityTypeKey<M> type,
       Kind kind,
+      Class<?> stateClass,
       List<Rule<M, ?, S>> rules,
       List<View<?>> views,
       List<View.RowMaker<S, ?>> makers,
@@ -89,12 +93,14 @@ public final class DurableEffects<M, E, S> {
     this.makers = List.copyOf(makers);
     this.type = Objects.requireNonNull(type, "type");
     this.kind = kind;
+    this.stateClass = Objects.requireNonNull(stateClass, "state");
     this.rules = List.copyOf(rules);
   }
 
   /** Returns the effects of a type that takes keys and receives sends, and has none of its own. */
   public static <M> DurableEffects<M, Void, Object> none(EntityTypeKey<M> type) {
-    return new DurableEffects<>(type, Kind.NONE, List.of(), List.of(), List.of(), Map.of());
+    return new DurableEffects<>(
+        type, Kind.NONE, Object.class, List.of(), List.of(), List.of(), Map.of());
   }
 
   /** Returns {@link #none(EntityTypeKey)} for Pekko's Scala API. */
@@ -110,7 +116,8 @@ public final class DurableEffects<M, E, S> {
    */
   public static <M, E, S> DurableEffects<M, E, S> ofEvents(
       EntityTypeKey<M> type, Class<E> events, Class<S> state) {
-    return new DurableEffects<>(type, Kind.EVENTS, List.of(), List.of(), List.of(), Map.of());
+    return new DurableEffects<>(
+        type, Kind.EVENTS, state, List.of(), List.of(), List.of(), Map.of());
   }
 
   /** Returns {@link #ofEvents(EntityTypeKey, Class, Class)} for Pekko's Scala API. */
@@ -128,7 +135,7 @@ public final class DurableEffects<M, E, S> {
    * @param state gives the handlers their type
    */
   public static <M, S> DurableEffects<M, M, S> ofState(EntityTypeKey<M> type, Class<S> state) {
-    return new DurableEffects<>(type, Kind.STATE, List.of(), List.of(), List.of(), Map.of());
+    return new DurableEffects<>(type, Kind.STATE, state, List.of(), List.of(), List.of(), Map.of());
   }
 
   /** Returns {@link #ofState(EntityTypeKey, Class)} for Pekko's Scala API. */
@@ -146,7 +153,7 @@ public final class DurableEffects<M, E, S> {
     more.add(
         new Rule<>(
             Objects.requireNonNull(event, "event"), Objects.requireNonNull(handler, "handler")));
-    return new DurableEffects<>(type, kind, more, views, makers, outcomes);
+    return new DurableEffects<>(type, kind, stateClass, more, views, makers, outcomes);
   }
 
   /**
@@ -175,7 +182,7 @@ public final class DurableEffects<M, E, S> {
           "%s has onResult twice for %s: keep one, or name the calls differently"
               .formatted(type, call));
     }
-    return new DurableEffects<>(type, kind, rules, views, makers, more);
+    return new DurableEffects<>(type, kind, stateClass, rules, views, makers, more);
   }
 
   /** Returns the command that an entity gets for a result; empty without {@link #onResult}. */
@@ -191,7 +198,8 @@ public final class DurableEffects<M, E, S> {
 
   /**
    * Returns these effects with a view. If entities exist already, it is built in the background.
-   * Several types may declare one view, which then has the rows of them all.
+   * Several types may declare one view, which then has the rows of them all. If the view has no
+   * explicit version, {@code init} refuses a function whose class files it cannot read.
    *
    * @throws IllegalArgumentException if these effects have a view with that name and version
    */
@@ -206,7 +214,7 @@ public final class DurableEffects<M, E, S> {
     moreViews.add(view);
     List<View.RowMaker<S, ?>> moreMakers = new ArrayList<>(makers);
     moreMakers.add(Objects.requireNonNull(rows, "rows"));
-    return new DurableEffects<>(type, kind, rules, moreViews, moreMakers, outcomes);
+    return new DurableEffects<>(type, kind, stateClass, rules, moreViews, moreMakers, outcomes);
   }
 
   /** Returns the views, in the order in which they were added. */
@@ -259,8 +267,25 @@ public final class DurableEffects<M, E, S> {
         (state, event, out) -> handle((S) state, (E) event, (Outbox<M>) out),
         views,
         (view, state) -> rows(view, (S) state),
+        views.stream().map(this::digestOf).toList(),
         Map.copyOf(outcomes),
         rules.isEmpty() && !views.isEmpty());
+  }
+
+  private long digestOf(View<?> view) {
+    if (view.hasExplicitVersion()) {
+      return 0;
+    }
+    try {
+      return FunctionDigest.of(
+          makers.get(views.indexOf(view)), List.of(stateClass, view.valueClass()));
+    } catch (UnreadableCodeException e) {
+      throw new IllegalArgumentException(
+          ("Troupe cannot see whether the function of the view %s changes, as %s: give the view an"
+                  + " explicit version with withVersion(1), and a new one with each change")
+              .formatted(view.name(), e.getMessage()),
+          e);
+    }
   }
 
   /** Runs the handlers that match an event. Troupe calls this; a test may, too. */

@@ -3,6 +3,7 @@ package io.troupe.sharding;
 import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.base.ViewLimits;
 import io.troupe.sharding.internal.node.plugins.journal.Names;
+import java.io.Serializable;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Views.get(system).read(carts.key(ViewKey.of("anna")).limit(20));
  * }</pre>
  *
- * <p>Troupe cannot see that a function has changed. Give the view a new {@linkplain #withVersion
- * version} then, and it is built again. Immutable.
+ * <p>If the code of the function changes, the rows are made again in the background, unless the
+ * view has an explicit {@linkplain #withVersion version}. Immutable.
  *
  * @param <V> the value of a row, which needs a Pekko serializer
  */
@@ -38,11 +39,14 @@ public final class View<V> {
    * view is built. It must depend on the state alone, and must not block. If it throws, nothing is
    * written, and the entity fails as if its command handler had thrown.
    *
+   * <p>It is never serialized. It is {@link Serializable} because only such a lambda tells which
+   * method has its code.
+   *
    * @param <S> the entity's state
    * @param <V> the value of a row
    */
   @FunctionalInterface
-  public interface RowMaker<S, V> {
+  public interface RowMaker<S, V> extends Serializable {
     /**
      * Puts all rows that the entity has in this state; those that it had before are removed.
      *
@@ -66,15 +70,17 @@ public final class View<V> {
   private final String name;
   private final Class<V> valueClass;
   private final int version;
+  private final boolean hasExplicitVersion;
 
-  private View(String name, Class<V> valueClass, int version) {
+  private View(String name, Class<V> valueClass, int version, boolean hasExplicitVersion) {
+    this.hasExplicitVersion = hasExplicitVersion;
     this.version = version;
     this.name = name;
     this.valueClass = valueClass;
   }
 
   /**
-   * Returns version 1 of the view with a name.
+   * Returns the view with a name. It counts as version 1, and follows the code of its function.
    *
    * @param name up to 100 letters, digits, dots, hyphens and underscores
    * @throws IllegalArgumentException for any other name
@@ -88,13 +94,17 @@ public final class View<V> {
           "has an invalid name: begin with a letter or digit, and use up to %d of these, dots, hyphens and underscores"
               .formatted(ViewLimits.MAX_NAME_CHARS));
     }
-    return new View<>(name, (Class<V>) MethodType.methodType(valueClass).wrap().returnType(), 1);
+    Class<V> boxed = (Class<V>) MethodType.methodType(valueClass).wrap().returnType();
+    return new View<>(name, boxed, 1, /* hasExplicitVersion= */ false);
   }
 
   /**
    * Returns another version of this view, for a changed function or class of values. Each version
    * has rows and cursors of its own, and a read gets only the rows of the version that it names. A
    * type may declare two versions, so that the old one stays readable while the new one is built.
+   *
+   * <p>Troupe does not look at the code of a view with an explicit version, also if that is 1. So
+   * each change of its function needs a new version.
    *
    * @param version one that no other function has had, not even in a release that was rolled back
    * @throws IllegalArgumentException if the version is below 1
@@ -104,7 +114,11 @@ public final class View<V> {
       throw new IllegalArgumentException(
           "the view %s cannot have the version %d: give 1 or more".formatted(name, version));
     }
-    return new View<>(name, valueClass, version);
+    return new View<>(name, valueClass, version, /* hasExplicitVersion= */ true);
+  }
+
+  boolean hasExplicitVersion() {
+    return hasExplicitVersion;
   }
 
   /** Returns the version, from 1. */

@@ -23,6 +23,8 @@ public enum Feature {
 
   /** Each payload of an export has a checksum. */
   EXPORT_CHECKSUMS;
+  /** The rows of a view name the digest of their function, and a new digest makes them again. */
+  VIEW_DIGESTS;
 
   /** Returns whether a level, such as that of a peer or a message, has this feature. */
   public boolean isIn(int level) {

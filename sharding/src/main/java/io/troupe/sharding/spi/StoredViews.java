@@ -40,6 +40,7 @@ public final class StoredViews {
    * @param failure names an entity whose rows cannot be made, and says why
    * @param leftOut the entities that the view is read without; they count as done
    * @param leftOutIds the persistence ids of up to 20 of those, once the view is ready
+   * @param isStale whether some rows may be those of a former function, and are to be made again
    */
   public record Summary(
       String name,
@@ -50,7 +51,8 @@ public final class StoredViews {
       long total,
       Optional<String> failure,
       long leftOut,
-      List<String> leftOutIds) {
+      List<String> leftOutIds,
+      boolean isStale) {
     /** Makes the summary of a view that leaves no entity out. */
     public Summary(
         String name,
@@ -60,7 +62,7 @@ public final class StoredViews {
         long done,
         long total,
         Optional<String> failure) {
-      this(name, types, rows, isReady, done, total, failure, 0, List.of());
+      this(name, types, rows, isReady, done, total, failure, 0, List.of(), false);
     }
   }
 
@@ -153,7 +155,8 @@ public final class StoredViews {
         state.total(),
         state.failure(),
         state.leftOut(),
-        leftOutIds);
+        leftOutIds,
+        state.isStale());
   }
 
   /** Adds up what some shards keep of views, whose types are given by their names. */

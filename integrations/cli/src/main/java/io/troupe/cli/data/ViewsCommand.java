@@ -99,7 +99,7 @@ public final class ViewsCommand implements Callable<Integer> {
               String.join(", ", Json.texts(view.path("types"))),
               view.path("rows").asText(),
               view.path("ready").asBoolean()
-                  ? "ready"
+                  ? (view.path("stale").asBoolean() ? "ready, with stale rows" : "ready")
                   : Printer.step(
                       "being built", view.path("done").asLong(), view.path("total").asLong())));
     }

@@ -135,6 +135,7 @@ final class WarmUp {
             (state, event, out) -> {},
             List.of(),
             (view, state) -> Map.of(),
+            List.of(),
             Map.of(),
             /* hasOnlyViews= */ false);
     EntityType type =

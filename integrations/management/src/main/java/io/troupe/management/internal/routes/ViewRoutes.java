@@ -45,7 +45,8 @@ public final class ViewRoutes {
       long total,
       @Nullable String failure,
       long leftOut,
-      List<String> leftOutIds) {}
+      List<String> leftOutIds,
+      boolean stale) {}
 
   record LeftOut(String view, String persistenceId) {}
 
@@ -75,7 +76,7 @@ public final class ViewRoutes {
 
   public void addTo(Router router) {
     // Answers `{views[{name, types[], rows, ready, done, total, failure, leftOut,
-    // leftOutIds[]}]}`. See docs/build/views.md.
+    // leftOutIds[], stale}]}`. See docs/build/views.md.
     router.get("/troupe/views", Access.WATCH, this::list);
     // Takes `?view=V&prefix=P&order=ascending&limit=20&after=C`. Answers `{rows[{key[],
     // persistenceId, payload}], next}`, at most 250 rows; 503 while the view is being built.
@@ -121,7 +122,8 @@ public final class ViewRoutes {
                                     .map(why -> call.mayReadData() ? why : Call.HIDDEN)
                                     .orElse(null),
                                 it.leftOut(),
-                                call.mayReadData() ? it.leftOutIds() : List.of()))
+                                call.mayReadData() ? it.leftOutIds() : List.of(),
+                                it.isStale()))
                         .toList())));
   }
 

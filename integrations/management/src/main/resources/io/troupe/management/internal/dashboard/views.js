@@ -47,6 +47,7 @@ function summary(view) {
   const name = view.ready && may('read') ? link('views', {view: view.name}, view.name) : el('strong', '', view.name);
   return record('view', [name, ...view.types.map(type => userText(type, 'tag'))], plural(view.rows, 'row'),
     view.ready ? '' : el('p', 'note facts-of', progress, ` Being built: ${count(view.done)} of ${count(view.total)} entities`),
+    view.ready && view.stale ? el('p', 'note facts-of', 'Some rows may be those of a former function, and are to be made again.') : '',
     view.failure === null ? '' : el('p', 'bad facts-of', userText(view.failure)));
 }
 

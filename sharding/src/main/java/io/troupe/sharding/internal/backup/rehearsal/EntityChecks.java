@@ -179,7 +179,11 @@ final class EntityChecks {
   private void makeRows(Trial trial, DeclaredEffects effects, Recovered recovered) {
     TypeViews views =
         new TypeViews(
-            effects.typeKey().name(), effects.views(), effects.rows(), payloads::serialize);
+            effects.typeKey().name(),
+            effects.views(),
+            effects.digests(),
+            effects.rows(),
+            payloads::serialize);
     for (View<?> view : effects.views()) {
       try {
         for (KeyedValue row : views.encode(view, recovered.state()).getRowsList()) {

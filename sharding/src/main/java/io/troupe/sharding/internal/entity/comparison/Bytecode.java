@@ -42,14 +42,14 @@ import java.util.stream.Stream;
  * Jumps and handlers name instructions by their numbers. Stored digests rest on each character of
  * {@link #canonical}, so that text never changes.
  */
-record Bytecode(List<Instruction> instructions, List<String> handlers) {
+public record Bytecode(List<Instruction> instructions, List<String> handlers) {
   static final Bytecode NONE = new Bytecode(List.of(), List.of());
 
   /** The opcode that stands before an instruction with wider operands. */
   private static final int WIDE = 196;
 
   /** An instruction, with its constant or its numbers as a text. */
-  record Instruction(Opcode opcode, String operand, List<Integer> targets) {
+  public record Instruction(Opcode opcode, String operand, List<Integer> targets) {
     boolean pushesConstant() {
       return opcode.kind() == Opcode.Kind.CONSTANT || opcode == Opcode.GETSTATIC;
     }
@@ -88,7 +88,7 @@ record Bytecode(List<Instruction> instructions, List<String> handlers) {
     }
   }
 
-  static Bytecode of(CodeAttribute code) {
+  public static Bytecode of(CodeAttribute code) {
     List<Instruction> read = new ArrayList<>();
     Map<Integer, Integer> numbers = new HashMap<>();
     int offset = 0;

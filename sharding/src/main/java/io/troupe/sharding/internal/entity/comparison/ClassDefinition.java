@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * out: line numbers, names of variables, annotations, and the order of members and constants.
  * Stored digests rest on each character of {@link #canonical}, so that text never changes.
  */
-final class ClassDefinition {
+public final class ClassDefinition {
 
   /** A method or a constructor. */
   record Method(int modifiers, String name, String descriptor, Bytecode code) {
@@ -103,7 +103,7 @@ final class ClassDefinition {
   }
 
   /** Returns a constant without indexes. A member is {@code OWNER NAME DESCRIPTOR}. */
-  static String textOf(PoolEntry constant) {
+  public static String textOf(PoolEntry constant) {
     return switch (constant) {
       case Utf8Entry it -> it.stringValue();
       case IntegerEntry it -> it.tag() + "#" + it.intValue();

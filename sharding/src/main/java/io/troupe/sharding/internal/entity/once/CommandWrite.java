@@ -97,6 +97,7 @@ final class CommandWrite implements WithRows.Source {
       TypeViews type = host.type().views();
       for (View<?> view : type.views()) {
         type.rowsOf(view, entityId, deletes ? null : state, host.shard().link()::isLeftOut)
+            .map(made -> type.withDigest(made, host.shard()))
             .ifPresent(builder::addViews);
       }
     }

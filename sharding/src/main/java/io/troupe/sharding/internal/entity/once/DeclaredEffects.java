@@ -13,6 +13,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
  * The effects and views that the application has declared for a type, without their generic types.
  *
  * @param rows makes the rows of a state in one of the views
+ * @param digests of the functions of the views, in their order; 0 for an explicit version
  * @param outcomes by the names of the kinds of call
  * @param hasOnlyViews whether there are views, and no handlers. An entity that cannot have effects
  *     then runs without them
@@ -23,6 +24,7 @@ public record DeclaredEffects(
     Handler handler,
     List<View<?>> views,
     BiFunction<View<?>, Object, Map<ViewKey, ?>> rows,
+    List<Long> digests,
     Map<String, CallOutcomes<?, ?, ?>> outcomes,
     boolean hasOnlyViews) {
 

@@ -79,7 +79,11 @@ public final class OnceType {
     this.codec = new PayloadCodec(system.classicSystem());
     this.views =
         new TypeViews(
-            declared.typeKey().name(), declared.views(), declared.rows(), codec::serialize);
+            declared.typeKey().name(),
+            declared.views(),
+            declared.digests(),
+            declared.rows(),
+            codec::serialize);
     this.keyRetention = keyRetention;
     RowNames.persistenceId(name(), "id");
     StoreContract.DURABLE_EFFECTS.require(system.classicSystem());

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.node.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.RowsOfEntity;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -38,7 +39,7 @@ record RecoveredRows(
    * Returns a marked entity's rows in all views of its type. A failure is part of the result. An id
    * that is too long is left out.
    */
-  CompletionStage<RowsOfEntity> of(KeyedValue marked) {
+  CompletionStage<RowsOfEntity> of(KeyedValue marked, Shard shard) {
     String entityId = marked.getKey().toStringUtf8();
     String id = views.type() + "|" + entityId;
     RowsOfEntity.Builder entity = RowsOfEntity.newBuilder().setPersistenceId(id);
@@ -58,7 +59,7 @@ record RecoveredRows(
               for (View<?> view : views.views()) {
                 entity.addViews(
                     failure == null
-                        ? views.rowsOrFailure(view, recovered.state())
+                        ? views.withDigest(views.rowsOrFailure(view, recovered.state()), shard)
                         : TypeViews.failure(view, Stages.causeOf(failure)));
               }
               return entity.build();

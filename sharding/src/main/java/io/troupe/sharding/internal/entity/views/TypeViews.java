@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.views;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
@@ -9,6 +10,7 @@ import io.troupe.sharding.internal.base.ViewLimits;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.RowsOfView;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,16 +23,35 @@ import troupe.shaded.protobuf.ByteString;
 /**
  * The views of one type of entity. Makes an entity's rows as they are stored, within their limits.
  * Runs users' code. Thread-safe.
+ *
+ * @param digests of the functions of the views, in their order; 0 for an explicit version
  */
 public record TypeViews(
     String type,
     List<View<?>> views,
+    List<Long> digests,
     BiFunction<View<?>, Object, Map<ViewKey, ?>> rowsOfState,
     Function<Object, Serialized> serializer) {
 
   /** Returns the names that the views have in the shards. */
   List<String> names() {
     return views().stream().map(ViewNames::of).toList();
+  }
+
+  /** Returns the digest of the function of a view, by the name that it has in the shards. */
+  long digestOf(String view) {
+    int at = 0;
+    while (!ViewNames.of(views.get(at)).equals(view)) {
+      at++;
+    }
+    return digests.get(at);
+  }
+
+  /** Returns rows as they are sent to a shard. */
+  public RowsOfView withDigest(RowsOfView rows, Shard shard) {
+    return shard.supports(Feature.VIEW_DIGESTS)
+        ? rows.toBuilder().setFunction(digestOf(rows.getView())).build()
+        : rows;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.base.Backoff;
 import io.troupe.sharding.internal.base.Steps;
@@ -13,11 +14,13 @@ import io.troupe.sharding.internal.proto.views.DropView;
 import io.troupe.sharding.internal.proto.views.KeepViews;
 import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.RebuildRows;
 import io.troupe.sharding.internal.proto.views.RowsOfEntity;
 import io.troupe.sharding.internal.proto.views.RowsOfView;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.views.ViewRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
@@ -38,7 +42,7 @@ import troupe.shaded.protobuf.ByteString;
 /**
  * Builds and drops the views of one shard in one term of this node as its leader. All progress is
  * stored in the shard, so the next leader goes on. It takes one step at a time, and does nothing
- * while all views are ready.
+ * while all views are ready and have no stale rows.
  */
 final class ViewBuilder implements LeaderWork.Duty {
   private static final Logger LOG = LoggerFactory.getLogger(ViewBuilder.class);
@@ -51,8 +55,11 @@ final class ViewBuilder implements LeaderWork.Duty {
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofMinutes(1));
   private static final Duration LASTING_FAILURE = Duration.ofSeconds(3);
 
-  /** The time between two attempts for the entities that are left out. */
+  /** The time between two attempts for the entities that are left out or stale. */
   private static final Duration RETRY_LEFT_OUT = Duration.ofMinutes(1);
+
+  /** Nothing tells a builder when the compatibility level rises. */
+  private static final Duration BETWEEN_LOOKS_AT_LEVEL = Duration.ofSeconds(5);
 
   /** A node may take so long between the starts of two types of a view. */
   private static final Duration BETWEEN_TYPES = Duration.ofSeconds(30);
@@ -91,6 +98,9 @@ final class ViewBuilder implements LeaderWork.Duty {
     /** The view's left-out entities when the pauses after failures last began anew. */
     private long leftOut;
 
+    /** The view's stale entities at the last look. */
+    private long stale;
+
     private Pass(long nowNanos) {
       this.notBeforeNanos = nowNanos;
       this.leftOutNotBeforeNanos = nowNanos;
@@ -98,16 +108,17 @@ final class ViewBuilder implements LeaderWork.Duty {
 
     /** The entity that has failed may be left out by now, and then delays no other. */
     private long dueNanos(KeptView view, long nowNanos) {
-      if (leftOut < view.getLeftOut()) {
+      if (leftOut < view.getLeftOut() || stale < view.getStale()) {
         leftOutNotBeforeNanos = nowNanos;
       }
+      stale = view.getStale();
       if (leftOut != view.getLeftOut()) {
         leftOut = view.getLeftOut();
         failedPasses = 0;
         hasFailed = false;
         notBeforeNanos = nowNanos;
       }
-      return hasOnlyLeftOut(view) ? leftOutNotBeforeNanos : notBeforeNanos;
+      return ViewRecords.isReady(view) ? leftOutNotBeforeNanos : notBeforeNanos;
     }
   }
 
@@ -116,10 +127,14 @@ final class ViewBuilder implements LeaderWork.Duty {
   private final LeaderWork.Lead lead;
   private final Map<Integer, Pass> passes = new HashMap<>();
 
+  /** For the views that have stale rows, by their numbers. */
+  private final Map<Integer, LeaderAgreement> agreements = new HashMap<>();
+
   /** The last time that another shard named the type of a withdrawn view, by its number. */
   private final Map<Integer, Long> lastReadNanos = new HashMap<>();
 
   private int knownTypes;
+  private boolean sendsDigests;
   private int turn;
   private int failedSteps;
   private boolean isStepping;
@@ -148,22 +163,25 @@ final class ViewBuilder implements LeaderWork.Duty {
     }
     long waitNanos =
         dueNanos.isPresent() ? dueNanos.getAsLong() - setup.steps().nowNanos() : Long.MAX_VALUE;
-    boolean hasNews = mayHaveWork || knownTypes != setup.types().size();
+    boolean hasNews =
+        mayHaveWork
+            || knownTypes != setup.types().size()
+            || (knownTypes > 0 && sendsDigests != shard.supports(Feature.VIEW_DIGESTS));
     if (waitNanos <= 0 || (failedSteps == 0 && hasNews)) {
       beginStep();
     } else if (dueNanos.isPresent()) {
       lead.wakeWithin(waitNanos);
     }
-  }
-
-  private static boolean hasOnlyLeftOut(KeptView view) {
-    return view.getOutdated() == view.getLeftOut();
+    if (knownTypes > 0 && !sendsDigests) {
+      lead.wakeWithin(BETWEEN_LOOKS_AT_LEVEL.toNanos());
+    }
   }
 
   private void beginStep() {
     isStepping = true;
     mayHaveWork = false;
     knownTypes = setup.types().size();
+    sendsDigests = shard.supports(Feature.VIEW_DIGESTS);
     dueNanos = OptionalLong.empty();
     lead.whenDone(
         ViewReads.keptBy(shard).thenComposeAsync(this::step, lead),
@@ -201,22 +219,11 @@ final class ViewBuilder implements LeaderWork.Duty {
     for (RecoveredRows type : setup.types().values()) {
       List<String> unlisted = unlisted(type.views(), kept);
       if (!unlisted.isEmpty()) {
-        KeepViews.Builder keep =
-            KeepViews.newBuilder()
-                .setType(type.views().type())
-                .addAllViews(unlisted)
-                .setChecksIds(true)
-                .setLeavesOutLongIds(true);
-        work.add(() -> write(Command.newBuilder().setKeepViews(keep)));
+        work.add(() -> write(Command.newBuilder().setKeepViews(keep(type.views(), unlisted))));
       }
     }
-    passes
-        .keySet()
-        .retainAll(
-            kept.getViewsList().stream()
-                .filter(it -> it.getOutdated() > 0)
-                .map(KeptView::getNumber)
-                .toList());
+    passes.keySet().retainAll(numbersOf(kept, it -> ViewRecords.marksOf(it) > 0));
+    agreements.keySet().retainAll(numbersOf(kept, ViewRecords::hasStaleRows));
     for (KeptView view : kept.getViewsList()) {
       RecoveredRows type = setup.types().get(view.getType());
       long waitNanos = Long.MAX_VALUE;
@@ -226,7 +233,17 @@ final class ViewBuilder implements LeaderWork.Duty {
         if (waitNanos <= 0) {
           work.add(() -> withdraws ? withdraw(view) : dropUnlessRead(view));
         }
-      } else if (view.getOutdated() > 0 && !view.hasNextId()) {
+      } else if (isDueForNewFunction(view, type.views()) && !agreementOn(view, now).isReached()) {
+        waitNanos = agreementOn(view, now).nextCheckNanos() - now;
+        if (waitNanos <= 0) {
+          work.add(() -> checkAgreement(view, agreementOn(view, now)));
+        }
+      } else if (isDueForNewFunction(view, type.views()) && ViewRecords.needsStaleMarks(view)) {
+        KeepViews.Builder keep = keep(type.views(), List.of(view.getName())).setMarksStale(true);
+        work.add(() -> write(Command.newBuilder().setKeepViews(keep)));
+      } else if (ViewRecords.marksOf(view) > 0
+          && !view.hasNextId()
+          && hasOwnFunction(view, type.views())) {
         Pass pass = passes.computeIfAbsent(view.getNumber(), number -> new Pass(now));
         waitNanos = pass.dueNanos(view, now) - now;
         if (waitNanos <= 0) {
@@ -242,9 +259,46 @@ final class ViewBuilder implements LeaderWork.Duty {
     return work.get(Math.floorMod(turn++, work.size())).get().thenApply(done -> true);
   }
 
+  private static List<Integer> numbersOf(KeptViews kept, Predicate<KeptView> which) {
+    return kept.getViewsList().stream().filter(which).map(KeptView::getNumber).toList();
+  }
+
+  private KeepViews.Builder keep(TypeViews type, List<String> views) {
+    return KeepViews.newBuilder()
+        .setType(type.type())
+        .addAllViews(views)
+        .addAllFunctions(sendsDigests ? views.stream().map(type::digestOf).toList() : List.of())
+        .setChecksIds(true)
+        .setLeavesOutLongIds(true);
+  }
+
+  /** Returns whether the shard knows this leader's function, as far as the level allows. */
+  private boolean hasOwnFunction(KeptView view, TypeViews type) {
+    return !sendsDigests || view.getLeaderFunction() == type.digestOf(view.getName());
+  }
+
+  /** Entities that close the view come before those that are only stale. */
+  private boolean isDueForNewFunction(KeptView view, TypeViews type) {
+    return sendsDigests
+        && hasOwnFunction(view, type)
+        && ViewRecords.isReady(view)
+        && ViewRecords.hasStaleRows(view);
+  }
+
+  private LeaderAgreement agreementOn(KeptView view, long nowNanos) {
+    return agreements.computeIfAbsent(view.getNumber(), _ -> new LeaderAgreement(nowNanos));
+  }
+
+  private CompletionStage<?> checkAgreement(KeptView view, LeaderAgreement agreement) {
+    return setup
+        .reads()
+        .kept()
+        .thenAcceptAsync(all -> agreement.check(view, all, setup.steps().nowNanos()), lead);
+  }
+
   /**
-   * Returns the views that the shard does not keep, has withdrawn, or whose entities it has not all
-   * marked and checked.
+   * Returns the views that the shard does not keep, has withdrawn, knows with another leader's
+   * function, or whose entities it has not all marked and checked.
    */
   private List<String> unlisted(TypeViews type, KeptViews kept) {
     List<String> names = new ArrayList<>(type.names());
@@ -254,7 +308,9 @@ final class ViewBuilder implements LeaderWork.Duty {
           && !view.getIsWithdrawn()
           && !view.hasNextId()
           && view.getIsChecked()
-          && view.getLeavesOutLongIds()) {
+          && view.getLeavesOutLongIds()
+          && names.contains(view.getName())
+          && hasOwnFunction(view, type)) {
         names.remove(view.getName());
       }
     }
@@ -333,8 +389,8 @@ final class ViewBuilder implements LeaderWork.Duty {
             marked -> {
               List<CompletableFuture<RowsOfEntity>> rows =
                   marked.getRowsList().stream()
-                      .filter(entity -> !entity.getIsLeftOut() || hasOnlyLeftOut(view))
-                      .map(entity -> type.of(entity).toCompletableFuture())
+                      .filter(entity -> closesView(entity) || ViewRecords.isReady(view))
+                      .map(entity -> type.of(entity, shard).toCompletableFuture())
                       .toList();
               return CompletableFuture.allOf(rows.toArray(CompletableFuture<?>[]::new))
                   .thenApply(all -> rows.stream().map(CompletableFuture::join).toList())
@@ -346,6 +402,10 @@ final class ViewBuilder implements LeaderWork.Duty {
                           .thenRunAsync(() -> goOn(pass, view, marked, made), lead));
             },
             setup.steps().executor());
+  }
+
+  private static boolean closesView(KeyedValue marked) {
+    return !marked.getIsLeftOut() && !marked.getIsStale();
   }
 
   /** An entity may be erased while its rows are made, and must not get into the log again. */
@@ -382,7 +442,7 @@ final class ViewBuilder implements LeaderWork.Duty {
     for (RowsOfEntity entity : made) {
       for (RowsOfView rows : entity.getViewsList()) {
         if (!pass.hasFailed
-            && !hasOnlyLeftOut(view)
+            && !ViewRecords.isReady(view)
             && rows.getView().equals(view.getName())
             && !rows.getFailure().isEmpty()) {
           pass.hasFailed = true;
@@ -400,7 +460,7 @@ final class ViewBuilder implements LeaderWork.Duty {
       pass.failedPasses = pass.hasFailed ? pass.failedPasses + 1 : 0;
       pass.notBeforeNanos = setup.steps().nowNanos() + PAUSES.pause(pass.failedPasses).toNanos();
       pass.hasFailed = false;
-      if (hasOnlyLeftOut(view)) {
+      if (ViewRecords.isReady(view)) {
         pass.leftOutNotBeforeNanos = setup.steps().nowNanos() + RETRY_LEFT_OUT.toNanos();
       }
     }

@@ -4,6 +4,7 @@ import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.shard.machine.views.ViewRecords;
 import io.troupe.sharding.ring.Finding;
 import java.util.Comparator;
 import java.util.List;
@@ -32,16 +33,23 @@ final class ViewFindings {
     return byShard.values().stream()
         .flatMap(kept -> kept.getViewsList().stream())
         .filter(view -> !view.getIsDropped())
-        .flatMap(view -> Stream.concat(closed(view).stream(), incomplete(view).stream()))
+        .flatMap(view -> Stream.concat(failed(view).stream(), incomplete(view).stream()))
         .distinct()
         .sorted(Comparator.comparing(Finding::summary))
         .toList();
   }
 
   /** Nobody reads the rows of a type that is withdrawn. */
-  private static Optional<Finding> closed(KeptView view) {
+  private static Optional<Finding> failed(KeptView view) {
     if (view.getFailure().isEmpty() || view.getIsWithdrawn()) {
       return Optional.empty();
+    } else if (ViewRecords.isReady(view)) {
+      return Optional.of(
+          FindingCode.VIEW_INCOMPLETE.of(
+              "the view %s keeps old rows of an entity of type %s, as its new rows cannot be made"
+                  .formatted(view.getName(), Printable.of(view.getType())),
+              "correct the cause that `troupe views` names, or remove these rows with `troupe views"
+                  + " leave-out VIEW TYPE ID --yes`"));
     }
     return Optional.of(
         FindingCode.VIEW_CLOSED.of(

@@ -4,6 +4,7 @@ import io.troupe.persistence.Printable;
 import io.troupe.sharding.ViewNotReadyException;
 import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.shard.machine.views.ViewRecords;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,10 +20,17 @@ import java.util.TreeSet;
  * @param total the entities of that build that the shards have listed so far
  * @param leftOut the entities that the view is read without; they count as done
  * @param isListed whether all shards keep the view, and have listed their entities
+ * @param isStale whether some rows may be those of a former function
  * @param failure names an entity whose rows cannot be made, and says why
  */
 public record ViewState(
-    long rows, long done, long total, long leftOut, boolean isListed, Optional<String> failure) {
+    long rows,
+    long done,
+    long total,
+    long leftOut,
+    boolean isListed,
+    boolean isStale,
+    Optional<String> failure) {
 
   /** Adds up what each shard keeps of a view of some types. */
   public static ViewState of(List<KeptViews> shards, String view, Collection<String> types) {
@@ -34,6 +42,8 @@ public record ViewState(
             .toList();
     long total = parts.stream().mapToLong(KeptView::getMarked).sum();
     long leftOut = parts.stream().mapToLong(KeptView::getLeftOut).sum();
+    // While the view is closed, a stale entity that fails is not the reason.
+    boolean isOpen = parts.stream().allMatch(ViewRecords::isReady);
     return new ViewState(
         parts.stream().mapToLong(KeptView::getRows).sum(),
         total - parts.stream().mapToLong(KeptView::getOutdated).sum() + leftOut,
@@ -41,8 +51,10 @@ public record ViewState(
         leftOut,
         parts.size() == shards.size() * types.size()
             && parts.stream().noneMatch(KeptView::hasNextId),
+        parts.stream().anyMatch(ViewRecords::hasStaleRows),
         parts.stream()
             .filter(it -> !it.getFailure().isEmpty())
+            .filter(it -> isOpen || !ViewRecords.isReady(it))
             .findFirst()
             .map(it ->
                 "the rows of %s cannot be made: %s"
@@ -63,7 +75,7 @@ public record ViewState(
   }
 
   ViewState listed() {
-    return new ViewState(rows, done, total, leftOut, true, failure);
+    return new ViewState(rows, done, total, leftOut, true, isStale, failure);
   }
 
   public boolean isReady() {

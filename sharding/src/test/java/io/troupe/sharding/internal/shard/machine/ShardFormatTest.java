@@ -291,6 +291,18 @@ class ShardFormatTest {
   }
 
   @Test
+  void a_shard_at_level_8_marks_the_rows_of_another_function_as_stale() throws IOException {
+    List<Command> commands =
+        List.of(
+            ViewCommands.keepWith(7, "a", "v"),
+            FIRST.append("a|1", 1, 1),
+            ViewCommands.rebuild(
+                9, "a|1", ViewCommands.rows("v", Map.of()).toBuilder().setFunction(7).build()),
+            ViewCommands.markStale(9, "a", "v"));
+    requireGolden("shard-level-8-views.txt", commands);
+  }
+
+  @Test
   void a_shard_at_level_5_takes_a_first_write_after_an_erasure_only_with_a_claim()
       throws IOException {
     Command.Builder first = FIRST.append("a|1", 1, 1).toBuilder();

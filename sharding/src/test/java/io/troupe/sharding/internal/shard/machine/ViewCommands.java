@@ -23,6 +23,18 @@ public final class ViewCommands {
         .build();
   }
 
+  public static Command keepWith(long function, String type, String view) {
+    Command.Builder keep = keep(type, view).toBuilder();
+    keep.getKeepViewsBuilder().addFunctions(function);
+    return keep.build();
+  }
+
+  public static Command markStale(long function, String type, String view) {
+    Command.Builder mark = keepWith(function, type, view).toBuilder();
+    mark.getKeepViewsBuilder().setMarksStale(true);
+    return mark.build();
+  }
+
   public static Command check(String type, String... views) {
     Command.Builder check = keep(type, views).toBuilder();
     check.getKeepViewsBuilder().setChecksIds(true);

@@ -36,7 +36,7 @@ import troupe.shaded.protobuf.ByteString;
  * Carries out the commands and answers the queries of {@code views.proto}. The shard itself keeps
  * the rule of views: each change of an entity either brings its rows, or marks it as outdated, and
  * a view with such a mark is not read. So it does not matter who writes, or which views a leader
- * knows.
+ * knows. It also notes which function has made the rows, so that a leader can have them made again.
  */
 public final class ShardViews {
 
@@ -165,7 +165,9 @@ public final class ShardViews {
     change(
         id,
         view -> {
-          if (!keepsState || view.markOf(id) > 0) {
+          if (keepsState && view.isStale(EntityList.idIn(id))) {
+            view.markStale(EntityList.idIn(id), ++lastMark);
+          } else if (!keepsState || view.markOf(id) > 0) {
             mark(view, id);
           }
         });
@@ -188,6 +190,10 @@ public final class ShardViews {
 
   private void replace(StoredView view, String id, RowsOfView rows) {
     view.replace(id, rows.getRowsList());
+    if (rows.getFunction() != view.record.getRowsFunction() && !view.record.getIsMixed()) {
+      view.record.setIsMixed(true);
+      hasNewWork = true;
+    }
     decisions.end(id, view.record.getName());
   }
 
@@ -217,8 +223,14 @@ public final class ShardViews {
       return Replies.refused(
           Refused.Reason.NOT_NEXT, "the shard keeps " + views.size() + " views already");
     }
-    for (String name : keep.getViewsList()) {
-      StoredView view = find(keep.getType(), name).orElseGet(() -> add(keep, name));
+    for (int at = 0; at < keep.getViewsCount(); at++) {
+      String name = keep.getViews(at);
+      boolean hasFunction = at < keep.getFunctionsCount();
+      long function = hasFunction ? keep.getFunctions(at) : 0;
+      StoredView view = find(keep.getType(), name).orElseGet(() -> add(keep, name, function));
+      if (hasFunction) {
+        view.record.setLeaderFunction(function);
+      }
       if (keep.getLeavesOutLongIds()) {
         view.record.setLeavesOutLongIds(true);
       }
@@ -226,6 +238,8 @@ public final class ShardViews {
         markSome(view);
       } else if (keep.getChecksIds() && !view.record.getIsChecked()) {
         checkSome(view);
+      } else if (keep.getMarksStale()) {
+        markSomeStale(view);
       }
       view.record.clearIsWithdrawn();
       overlay.put(stored);
@@ -238,12 +252,13 @@ public final class ShardViews {
     return Replies.DONE;
   }
 
-  private StoredView add(KeepViews keep, String name) {
+  private StoredView add(KeepViews keep, String name, long function) {
     KeptView.Builder record =
         KeptView.newBuilder()
             .setNumber(++lastNumber)
             .setType(keep.getType())
             .setName(name)
+            .setRowsFunction(function)
             .setIsChecked(keep.getChecksIds());
     StoredView view =
         new StoredView(record.setNextId(ByteString.EMPTY).build(), keys, overlay, digest, streams);
@@ -261,6 +276,26 @@ public final class ShardViews {
       view.record.setNextId(ViewKeys.after(next.getCompleteTo()));
     } else {
       view.record.clearNextId();
+    }
+  }
+
+  private void markSomeStale(StoredView view) {
+    KeptView.Builder record = view.record;
+    if (ViewRecords.hasOtherFunction(record)) {
+      record.setRowsFunction(record.getLeaderFunction()).clearIsMixed();
+      record.setStaleFrom(ByteString.EMPTY);
+    } else if (!record.hasStaleFrom()) {
+      return;
+    }
+    Listing.Builder next =
+        entities.read(record.getType(), record.getStaleFrom(), overlay.limit(MARKS_IN_STEP));
+    for (KeyedValue entity : next.getRowsList()) {
+      view.markStale(entity.getKey().toByteArray(), ++lastMark);
+    }
+    if (next.hasCompleteTo()) {
+      record.setStaleFrom(ViewKeys.after(next.getCompleteTo()));
+    } else {
+      record.clearStaleFrom();
     }
   }
 

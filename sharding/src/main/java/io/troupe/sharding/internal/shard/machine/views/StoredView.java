@@ -35,6 +35,11 @@ final class StoredView {
   /** The approximate number of keys that one command removes from a dropped view. */
   private static final int KEYS_IN_STEP = 2_000;
 
+  /** The kinds of mark that do not close the view. A mark has its kind after its number. */
+  private static final long LEFT_OUT = 1;
+
+  private static final long STALE = 2;
+
   final KeptView.Builder record;
   private final KeysOfView keys;
   private final Overlay overlay;
@@ -50,7 +55,7 @@ final class StoredView {
   }
 
   boolean isReady() {
-    return !record.hasNextId() && record.getOutdated() == record.getLeftOut();
+    return ViewRecords.isReady(record);
   }
 
   boolean hasRows(String persistenceId) {
@@ -115,18 +120,38 @@ final class StoredView {
   }
 
   private long markOf(byte[] id) {
-    return record.getOutdated() == 0
+    return ViewRecords.marksOf(record) == 0
         ? 0
         : overlay.get(keys.mark(id)).map(ByteBuffer::getLong).orElse(0L);
   }
 
   boolean isLeftOut(byte[] id) {
-    return record.getLeftOut() > 0
-        && overlay.get(keys.mark(id)).filter(StoredView::leavesOut).isPresent();
+    return record.getLeftOut() > 0 && hasMark(id, LEFT_OUT);
   }
 
-  private static boolean leavesOut(ByteBuffer mark) {
-    return mark.remaining() > Long.BYTES;
+  boolean isStale(byte[] id) {
+    return record.getStale() > 0 && hasMark(id, STALE);
+  }
+
+  private boolean hasMark(byte[] id, long kind) {
+    return overlay
+        .get(keys.mark(id))
+        .filter(it -> it.remaining() > Long.BYTES && it.getLong(it.position() + Long.BYTES) == kind)
+        .isPresent();
+  }
+
+  /**
+   * Marks an entity as stale, or gives such a mark a new number. An entity with another mark gets
+   * new rows anyway.
+   */
+  void markStale(byte[] id, long number) {
+    if (markOf(id) == 0) {
+      record.setStale(record.getStale() + 1);
+    } else if (!isStale(id)) {
+      return;
+    }
+    digest.add(id);
+    overlay.putLongs(keys.mark(id), number, STALE);
   }
 
   /**
@@ -134,7 +159,9 @@ final class StoredView {
    * is too long.
    */
   void mark(byte[] id, long number) {
-    if (markOf(id) == 0) {
+    boolean wasStale = isStale(id);
+    if (wasStale || markOf(id) == 0) {
+      record.setStale(record.getStale() - (wasStale ? 1 : 0));
       record.setMarked((isReady() ? record.getLeftOut() : record.getMarked()) + 1);
       record.setOutdated(record.getOutdated() + 1);
     } else if (isLeftOut(id)) {
@@ -155,10 +182,10 @@ final class StoredView {
     replace(persistenceId, List.of());
     record.setOutdated(record.getOutdated() + 1).setLeftOut(record.getLeftOut() + 1);
     digest.add(id);
-    overlay.putLongs(keys.mark(id), number, 1);
+    overlay.putLongs(keys.mark(id), number, LEFT_OUT);
   }
 
-  /** Notes why a marked entity keeps the view closed, unless it is left out. */
+  /** Notes why the rows of a marked entity cannot be made, unless it is left out. */
   void noteFailure(String persistenceId, String why) {
     if (!isLeftOut(EntityList.idIn(persistenceId))) {
       record.setFailedId(failedId(persistenceId)).setFailure(why);
@@ -175,8 +202,12 @@ final class StoredView {
     if (isLeftOut(id)) {
       record.setLeftOut(record.getLeftOut() - 1);
     }
+    if (isStale(id)) {
+      record.setStale(record.getStale() - 1);
+    } else {
+      record.setOutdated(record.getOutdated() - 1);
+    }
     overlay.remove(keys.mark(id), Long.BYTES);
-    record.setOutdated(record.getOutdated() - 1);
     if (failedId(persistenceId).equals(record.getFailedId())) {
       record.clearFailedId().clearFailure();
     }
@@ -191,6 +222,9 @@ final class StoredView {
     }
     if (record.getCheckedTo().equals(ViewKeys.after(id))) {
       record.clearCheckedTo();
+    }
+    if (record.getStaleFrom().equals(ViewKeys.after(id))) {
+      record.setStaleFrom(ByteString.EMPTY);
     }
   }
 
@@ -217,7 +251,7 @@ final class StoredView {
         break;
       }
     }
-    return record.getRows() == 0 && record.getOutdated() == 0;
+    return record.getRows() == 0 && ViewRecords.marksOf(record) == 0;
   }
 
   Listing.Builder outdated(ByteString from, int limit) {
@@ -227,6 +261,7 @@ final class StoredView {
       StreamRecord stream = streams.get(id);
       entity
           .setIsLeftOut(isLeftOut(EntityList.idIn(id)))
+          .setIsStale(isStale(EntityList.idIn(id)))
           .setIsCut(stream.getIsCut())
           .setIsCutRestored(stream.getIsCutRestored())
           .setHasNoSnapshot(!streams.mayHaveSnapshotFrom(id, 0));

@@ -346,6 +346,57 @@ class ShardViewsTest {
   }
 
   @Test
+  void a_stale_entity_keeps_the_view_open_until_it_changes_without_rows() throws IOException {
+    shard.apply(keep("t", "v")); // as below level 8
+    Stream.of("t|a", "t|b", "t|c").forEach(id -> write(id, one("old")));
+    shard.apply(ViewCommands.markStale(7, "t", "v"));
+    shard.restart();
+    assertThat(values()).containsExactly("old", "old", "old");
+    assertThat(kept().getViews(0).getStale()).isEqualTo(3);
+
+    RowsOfView made = rows("v", one("new")).toBuilder().setFunction(7).build();
+    shard.applyAll(List.of(rebuild(kept().getLastMark(), "t|a", made), erase("t|b")));
+    assertThat(values()).containsExactly("new", "old");
+    shard.apply(event("t|c"));
+    assertThat(isReady()).isFalse();
+    shard.apply(rebuild(kept().getLastMark(), "t|c", made));
+
+    assertThat(values()).containsExactly("new", "new");
+    assertThat(ViewRecords.hasStaleRows(kept().getViews(0))).isFalse();
+  }
+
+  @Test
+  void rows_of_another_function_are_noted_also_if_their_leader_has_not_named_its_function() {
+    shard.apply(ViewCommands.keepWith(7, "t", "v"));
+    shard.apply(ViewCommands.keepWith(9, "t", "v"));
+    assertThat(ViewRecords.hasStaleRows(kept().getViews(0))).isTrue();
+    shard.apply(ViewCommands.keepWith(7, "t", "v"));
+    assertThat(ViewRecords.hasStaleRows(kept().getViews(0))).isFalse();
+
+    write("t|a", one("without a digest"));
+
+    assertThat(ViewRecords.hasStaleRows(kept().getViews(0))).isTrue();
+  }
+
+  @Test
+  @Tag("ci")
+  void entities_are_marked_as_stale_in_steps_and_leave_no_key_when_erased_or_dropped() {
+    shard.apply(keep("t", "v"));
+    IntStream.range(0, 999).forEach(i -> write("t|" + i, Map.of()));
+    Stream.of("t|secret", "t|y", "t|z").forEach(id -> write(id, one("value")));
+    shard.apply(ViewCommands.markStale(7, "t", "v"));
+    assertThat(kept().getViews(0).getStaleFrom().toStringUtf8()).startsWith("secret");
+
+    shard.apply(erase("t|secret"));
+    assertThat(isOnDisk("secret")).isFalse();
+    IntStream.range(0, 3).forEach(_ -> shard.apply(ViewCommands.markStale(7, "t", "v")));
+    assertThat(kept().getViews(0).getStale()).isEqualTo(1_001);
+
+    IntStream.range(0, 9).forEach(_ -> shard.apply(drop(1)));
+    assertThat(shard.content().keySet()).map(key -> (char) key.get(0)).doesNotContain('M');
+  }
+
+  @Test
   void a_repeated_write_does_not_bring_its_rows_back() {
     shard.apply(keep("t", "v"));
     Command first =
