@@ -84,6 +84,7 @@ public final class Backup {
       }
       mark = highWater();
     }
+    FoundDatabase.checkMerges(database); // the copy lacks the tables that show such damage
     Directories.sync(copy);
     Directories.sync(logCopy);
     try {

@@ -15,6 +15,7 @@ enum Engine {
   NATIVE {
     @Override
     Leveldb open(Path directory, DatabaseOptions options) throws IOException {
+      MergedTables.requireNoneKept(directory); // a scrub reopens the database without a check
       return new VerifiedIndexes(
           NativeLeveldb.open(directory, options), directory, System::nanoTime);
     }

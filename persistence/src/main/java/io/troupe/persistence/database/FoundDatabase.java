@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * them, because LevelDB answers much damage by dropping data in silence, and deletes the evidence.
  *
  * <p>This check finds a missing {@code CURRENT}, manifest or table, a table that is not the one
- * that the manifest names, an altered index in a table, and an unreadable place in a manifest with
- * readable records behind it. Other altered bytes in a table are found when they are read, by
- * LevelDB's checksums and by those of the values.
+ * that the manifest names, an altered index in a table or in one that was merged, and an unreadable
+ * place in a manifest with readable records behind it. Other altered bytes in a table are found
+ * when they are read, by LevelDB's checksums and by those of the values.
  */
 public final class FoundDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(FoundDatabase.class);
@@ -74,12 +74,13 @@ public final class FoundDatabase {
     for (Map.Entry<Long, Manifest.Table> table : manifest.tables().entrySet()) {
       checkTable(table.getKey(), table.getValue());
     }
+    MergedTables.requireIntact(database, manifest);
     return this;
   }
 
-  /** Returns the tables that a database without logs would be opened with, without a check. */
-  static Map<Long, Manifest.Table> tablesOf(Path database) throws IOException {
-    return new FoundDatabase(database, false, number -> true).manifest.tables();
+  /** Returns the manifest that a database without logs would be opened with, without a check. */
+  static Manifest manifestOf(Path database) throws IOException {
+    return new FoundDatabase(database, false, number -> true).manifest;
   }
 
   /**
@@ -107,6 +108,11 @@ public final class FoundDatabase {
       throw JournalDamage.of(database.resolve(name(oldest, ".log")), "is missing");
     }
     return found;
+  }
+
+  /** Fails if a merge in a database, which may be open, has met a damaged index. */
+  public static void checkMerges(Path database) throws IOException {
+    MergedTables.requireIntact(database, Manifest.read(Manifest.fileOf(database)));
   }
 
   /** Makes an empty database, after deleting what an interrupted attempt has left. */

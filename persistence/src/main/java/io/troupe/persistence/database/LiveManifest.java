@@ -21,10 +21,24 @@ final class LiveManifest {
   private static final Logger LOG = LoggerFactory.getLogger(LiveManifest.class);
 
   private final Path database;
+  private final boolean notesMerges;
   private @Nullable Manifest known;
 
   LiveManifest(Path database) {
+    this(database, /* notesMerges= */ false);
+  }
+
+  /**
+   * @param notesMerges whether {@link #takeMerged} is called again and again
+   */
+  LiveManifest(Path database, boolean notesMerges) {
     this.database = database;
+    this.notesMerges = notesMerges;
+  }
+
+  /** Returns the tables that were merged into others, as far as earlier calls have read. */
+  synchronized Map<Long, Manifest.Table> takeMerged() {
+    return known == null ? Map.of() : known.takeMerged();
   }
 
   /** Returns the tables by their numbers. */
@@ -83,7 +97,7 @@ final class LiveManifest {
   private Manifest now() throws IOException {
     Path file = Manifest.fileOf(database);
     if (known == null || !known.file().equals(file)) {
-      known = Manifest.read(file);
+      known = Manifest.read(file, Integer.MAX_VALUE, _ -> notesMerges);
     } else {
       known.readNewEntries();
     }

@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ public final class Manifest {
   private final long[] bytesByLevel = new long[LEVELS];
   private final Path file;
   private final int mostEdits;
+  private final LongPredicate notesMergeOf;
+  private final Map<Long, Table> merged = new HashMap<>();
   private LogFile.Scan scan;
   private int newTables;
   private long compactedBytes;
@@ -45,7 +48,8 @@ public final class Manifest {
   /** Null until it is asked for. */
   private @Nullable TablesByKey byKey;
 
-  private Manifest(Path file, int mostEdits) throws IOException {
+  private Manifest(Path file, int mostEdits, LongPredicate notesMergeOf) throws IOException {
+    this.notesMergeOf = notesMergeOf;
     this.file = file;
     this.mostEdits = mostEdits;
     readNewEntries();
@@ -69,7 +73,21 @@ public final class Manifest {
 
   /** Reads only the first entries of a manifest, and so how it was earlier. */
   static Manifest read(Path file, int edits) throws IOException {
-    return new Manifest(file, edits);
+    return read(file, edits, _ -> false);
+  }
+
+  /**
+   * @param notesMergeOf says by their numbers which tables {@link #takeMerged} is to return
+   */
+  static Manifest read(Path file, int edits, LongPredicate notesMergeOf) throws IOException {
+    return new Manifest(file, edits, notesMergeOf);
+  }
+
+  /** Returns the tables that the entries after the last call have removed, by their numbers. */
+  Map<Long, Table> takeMerged() {
+    Map<Long, Table> taken = Map.copyOf(merged);
+    merged.clear();
+    return taken;
   }
 
   /** Returns how many entries were read. */
@@ -279,6 +297,7 @@ public final class Manifest {
       throw new IllegalArgumentException("unknown level " + table.level());
     }
     remove(number);
+    merged.remove(number); // it has only moved to another level
     tables.put(number, table);
     count(table, 1);
     byKey = byKey == null ? null : byKey.with(TablesByKey.Table.of(number, table));
@@ -288,6 +307,9 @@ public final class Manifest {
   private void remove(long number) {
     Table table = tables.remove(number);
     if (table != null) {
+      if (notesMergeOf.test(number)) {
+        merged.put(number, table);
+      }
       count(table, -1);
       byKey = byKey == null ? null : byKey.without(TablesByKey.Table.of(number, table));
     }

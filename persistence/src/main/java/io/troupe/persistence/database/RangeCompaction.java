@@ -48,6 +48,7 @@ final class RangeCompaction {
         LockSupport.parkNanos(PAUSE_PER_WORK * (System.nanoTime() - began));
       }
     }
+    flush(); // LevelDB deletes the tables of the last step, which were kept to be verified
   }
 
   /** LevelDB skips a flush that it has put into one batch with a write of another thread. */

@@ -17,6 +17,7 @@ import java.util.function.BiConsumer;
 final class StateFiles {
   private final Path database;
   private final Map<Long, Manifest.Table> tables;
+  private final Map<Long, Manifest.Table> mergedDamaged;
   private final Map<Long, Path> files;
 
   /**
@@ -26,7 +27,9 @@ final class StateFiles {
    */
   StateFiles(Path database) throws IOException {
     this.database = database;
-    this.tables = FoundDatabase.tablesOf(database);
+    Manifest manifest = FoundDatabase.manifestOf(database);
+    this.tables = manifest.tables();
+    this.mergedDamaged = MergedTables.damaged(database, manifest);
     this.files = Manifest.tablesIn(database);
   }
 
@@ -51,6 +54,11 @@ final class StateFiles {
    * @throws JournalException.Damaged if a place that may have such a key is missing or altered
    */
   boolean read(byte[] prefix, BiConsumer<byte[], byte[]> consumer) throws IOException {
+    mergedDamaged.forEach((number, table) -> {
+      if (mayHave(table, prefix)) {
+        throw MergedTables.damageOf(fileOf(number));
+      }
+    });
     PriorityQueue<TableEntries> heads = new PriorityQueue<>(TableEntries.ORDER);
     tables.forEach((number, table) -> {
       if (mayHave(table, prefix)) {

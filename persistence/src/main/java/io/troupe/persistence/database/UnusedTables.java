@@ -38,6 +38,7 @@ final class UnusedTables {
           || !Manifest.logsIn(database).containsKey(manifest.logNumber())) {
         return;
       }
+      MergedTables.requireIntact(database, manifest);
       writeAgain(manifest.file());
       Directories.sync(database);
       for (Map.Entry<Long, Path> table : tables.entrySet()) {

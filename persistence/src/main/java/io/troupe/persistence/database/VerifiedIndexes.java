@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -25,6 +26,11 @@ import org.slf4j.LoggerFactory;
  * <p>An index is trusted for {@link #TRUSTED_FOR} after it was verified, and a new table until the
  * tables are listed again. Both are in the page cache for that long, where the disk cannot alter
  * them.
+ *
+ * <p>Nothing can stop a merge, which uses indexes in the same way. But LevelDB deletes no table
+ * that an open iterator may need. So one iterator is always open, and each listing replaces it
+ * after it has verified the {@link MergedTables}. If one of those is damaged, all further calls
+ * fail.
  *
  * <p>Threads: any.
  */
@@ -48,10 +54,19 @@ final class VerifiedIndexes implements Leveldb {
   private volatile TablesByKey tables = TablesByKey.NONE;
   private volatile long nextListingNanos;
 
+  /** Keeps the tables of the last listing on the disk. Guarded by {@link #listing}. */
+  private Entries holder;
+
+  /** The merged tables that are not verified yet. Guarded by {@link #listing}. */
+  private final Map<Long, Manifest.Table> merged = new TreeMap<>();
+
+  private volatile @Nullable Path mergedDamaged;
+
   VerifiedIndexes(Leveldb db, Path directory, LongSupplier clock) {
     this.db = db;
     this.directory = directory;
-    this.manifest = new LiveManifest(directory);
+    this.manifest = new LiveManifest(directory, /* notesMerges= */ true);
+    this.holder = db.entries();
     this.clock = clock;
     this.nextListingNanos = clock.getAsLong();
   }
@@ -131,6 +146,7 @@ final class VerifiedIndexes implements Leveldb {
       }
     } catch (NoSuchFileException merged) {
       LOG.trace("LevelDB has merged {} into other tables", file);
+      requireNoLoss();
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
@@ -144,36 +160,73 @@ final class VerifiedIndexes implements Leveldb {
   /** Others wait for a listing, as the tables that it finds may have been written long ago. */
   private TablesByKey tables() {
     if (clock.getAsLong() - nextListingNanos >= 0) {
-      listing.lock();
-      try {
-        long begin = clock.getAsLong();
-        if (begin - nextListingNanos >= 0) {
-          list();
-          nextListingNanos = begin + LISTING_PAUSE.toNanos();
-        }
-      } finally {
-        listing.unlock();
-      }
+      list(/* onlyIfDue= */ true);
     }
-    return tables;
+    TablesByKey now = tables;
+    requireNoLoss();
+    return now;
   }
 
-  private void list() {
+  private void requireNoLoss() {
+    Path damaged = mergedDamaged;
+    if (damaged != null) {
+      throw MergedTables.damageOf(damaged);
+    }
+  }
+
+  private void list(boolean onlyIfDue) {
+    listing.lock();
     try {
-      tables = manifest.byKey();
+      long begin = clock.getAsLong();
+      if (mergedDamaged == null && (!onlyIfDue || begin - nextListingNanos >= 0)) {
+        list();
+        nextListingNanos = begin + LISTING_PAUSE.toNanos();
+      }
+    } finally {
+      listing.unlock();
+    }
+  }
+
+  /** The new iterator is opened first, so the manifest names each merge whose tables it lacks. */
+  private void list() {
+    Entries unneeded = db.entries();
+    try {
+      TablesByKey now = manifest.byKey();
+      verifyMerged();
+      tables = now;
       verifiedNanos = new ConcurrentHashMap<>();
+      Entries former = holder;
+      holder = unneeded;
+      unneeded = former;
     } catch (IOException | JournalException failed) { // LevelDB may be writing the manifest
       LOG.debug("The tables in {} could not be listed", directory, failed);
+    } finally {
+      unneeded.close();
     }
+  }
+
+  private void verifyMerged() throws IOException {
+    merged.putAll(manifest.takeMerged());
+    for (Map.Entry<Long, Manifest.Table> table : merged.entrySet()) {
+      if (!MergedTables.isIntact(directory, table.getKey(), table.getValue())) {
+        Path file = Manifest.tableFile(directory, table.getKey());
+        mergedDamaged = file;
+        MergedTables.keep(file);
+      }
+    }
+    merged.clear();
   }
 
   @Override
   public void write(Consumer<Batch> changes) {
+    tables(); // a write may begin a merge
     db.write(changes);
   }
 
   @Override
   public void compact(byte[] from, byte[] to) {
+    list(/* onlyIfDue= */ false); // so that LevelDB now deletes the tables of earlier merges
+    requireNoLoss();
     db.compact(from, to);
   }
 
@@ -184,6 +237,11 @@ final class VerifiedIndexes implements Leveldb {
 
   @Override
   public void close() {
-    db.close();
+    try {
+      list(/* onlyIfDue= */ false);
+    } finally {
+      holder.close();
+      db.close();
+    }
   }
 }

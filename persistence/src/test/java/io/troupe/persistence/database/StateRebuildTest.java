@@ -60,7 +60,7 @@ class StateRebuildTest extends StateRebuildContract {
   @Override
   protected List<Path> liveTables() throws IOException {
     Map<Long, Path> tables = Manifest.tablesIn(directory.resolve("db"));
-    tables.keySet().retainAll(FoundDatabase.tablesOf(directory.resolve("db")).keySet());
+    tables.keySet().retainAll(FoundDatabase.manifestOf(directory.resolve("db")).tables().keySet());
     return List.copyOf(tables.values());
   }
 }
