@@ -24,7 +24,10 @@ public enum Feature {
   /** Each payload of an export has a checksum. */
   EXPORT_CHECKSUMS;
   /** The rows of a view name the digest of their function, and a new digest makes them again. */
-  VIEW_DIGESTS;
+  VIEW_DIGESTS,
+
+  /** A node stops the entities that have recovered the ids which another node has imported. */
+  STOPS_AFTER_IMPORTS;
 
   /** Returns whether a level, such as that of a peer or a message, has this feature. */
   public boolean isIn(int level) {

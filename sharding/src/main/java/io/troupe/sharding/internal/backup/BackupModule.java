@@ -30,6 +30,11 @@ public final class BackupModule implements NodeModule {
     return StoreParts.get(system, NodeBackups.class);
   }
 
+  /** Returns the way to stop the entities whose data a job changes. */
+  public static EntityStops stopsOf(ActorSystem<?> system) {
+    return backupsOf(system).stopsOf(StoreNode.get(system).shards());
+  }
+
   /** Returns the shards of a node's cluster, which are placed, as the destination of a restore. */
   public static Destination destinationOf(ActorSystem<?> system, Shards shards) {
     StoreNode store = StoreNode.get(system);
@@ -87,6 +92,7 @@ public final class BackupModule implements NodeModule {
     store.health().problems().add("the backups", backups::problems);
     store.ring().watch(now -> backups.onRingState(store.ring().client(), now.isCurrent()));
     store.shards().placed().thenAccept(shards -> backups.loadsOf(shards.all()));
+    store.shards().placed().thenRun(() -> backups.stopsOf(store.shards()));
     backups.start(store.ring()::client, store.shards().open().thenApply(Shards::all));
     return backups;
   }

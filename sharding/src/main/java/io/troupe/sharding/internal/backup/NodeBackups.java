@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.backup.restore.LoadTransport;
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.cluster.ring.RingRecords;
+import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
@@ -42,6 +43,7 @@ public final class NodeBackups {
   private @Nullable NodeRequests requests;
   private @Nullable Cuts cuts;
   private @Nullable LoadTransport loads;
+  private @Nullable EntityStops stops;
 
   /**
    * Reads the settings, and starts nothing.
@@ -133,6 +135,14 @@ public final class NodeBackups {
       loads = new LoadTransport(requests(), shards, largeItems, ids);
     }
     return loads;
+  }
+
+  /** Returns the way to stop entities on all nodes, and answers others from the first call on. */
+  synchronized EntityStops stopsOf(ShardAccess access) {
+    if (stops == null) {
+      stops = new EntityStops(host, access, requests(), steps);
+    }
+    return stops;
   }
 
   private synchronized NodeRequests requests() {

@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Activity;
+import io.troupe.sharding.internal.shard.client.ActorsOfOtherIds;
 import io.troupe.sharding.internal.shard.client.BeginRecords;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.PromiseRounds;
@@ -45,6 +46,7 @@ public final class ShardAccess {
   private final LeaderWork leaderWork;
   private final BackgroundRecoveries recoveries;
   private final HostedEntities hosted = new HostedEntities();
+  private final ActorsOfOtherIds actorsOfOtherIds = new ActorsOfOtherIds();
   private final UsedTypes usedTypes = new UsedTypes();
   private final CompletableFuture<Shards> placed = new CompletableFuture<>();
   private final CompletableFuture<Shards> restored = new CompletableFuture<>();
@@ -195,6 +197,10 @@ public final class ShardAccess {
   /** Returns the entities that run here because this node leads their shard. */
   public HostedEntities hosted() {
     return hosted;
+  }
+
+  public ActorsOfOtherIds actorsOfOtherIds() {
+    return actorsOfOtherIds;
   }
 
   /** Returns the entity types that this node needs the leaders of shards to have. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
+import io.troupe.sharding.internal.proto.cut.ChangedIds;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutMessage;
 import io.troupe.sharding.internal.proto.cut.CutPage;
@@ -74,6 +75,14 @@ class BackupMessagesTest {
             CutMessage.newBuilder().setMarker(1),
             CutMessage.newBuilder().setMarkerFault(""),
             CutMessage.newBuilder().setMarkerFault("why")));
+  }
+
+  @Test
+  void what_they_send_to_stop_entities_has_the_bytes_of_level_8() throws IOException {
+    assertGolden(
+        "changed-ids-level-8.txt",
+        Stream.of(
+            CutMessage.newBuilder().setChanged(ChangedIds.newBuilder().addPersistenceIds("a-1"))));
   }
 
   private static void assertGolden(String name, Stream<MessageLite.Builder> messages)

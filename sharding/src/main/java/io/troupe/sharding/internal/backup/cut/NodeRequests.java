@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /**
- * Asks other nodes to read or to load their replicas, or to look for a marker, and answers them. No
- * request passes through a shard's group. Messages are encoded {@link CutMessage}s, and may be
- * lost. Thread-safe.
+ * Asks other nodes to read or to load their replicas, to look for a marker or to stop entities, and
+ * answers them. No request passes through a shard's group. Messages are encoded {@link
+ * CutMessage}s, and may be lost. Thread-safe.
  */
 public final class NodeRequests {
   /** More bytes go to another node in pieces. */
@@ -102,7 +102,7 @@ public final class NodeRequests {
     try {
       if (bytes instanceof byte[] encoded) {
         CutMessage message = CutMessage.parseFrom(encoded);
-        if (message.hasRead() || message.hasLoad() || message.hasMarker()) {
+        if (message.hasRead() || message.hasLoad() || message.hasMarker() || message.hasChanged()) {
           onRequest(message);
         } else {
           onAnswer(message);

@@ -42,9 +42,7 @@ public final class ReplicaLink {
       long checkpointIndex,
       long checkpointDigest) {}
 
-  /**
-   * Is told of changes that an entity has not made, on the replica's thread. Must return at once.
-   */
+  /** Is told of changes that an entity has not made, on any thread. Must return at once. */
   public interface EntityWatcher {
     default void onErased(String type, String entityId) {}
 
@@ -213,6 +211,11 @@ public final class ReplicaLink {
 
   boolean isWatched() {
     return watcher != null;
+  }
+
+  /** Stops the entity with a key as after a mend, if it runs here in a term up to this one. */
+  public void stopEntity(String key, long term) {
+    announce(it -> it.onMended(key, term));
   }
 
   void announce(Consumer<EntityWatcher> change) {

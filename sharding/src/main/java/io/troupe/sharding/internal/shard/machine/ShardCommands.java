@@ -178,8 +178,7 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
    */
   private void stopIfDone(String id, Reply reply) {
     if (reply.hasDone()) {
-      long term = parts.events.latestTermOf(id);
-      link.announce(it -> it.onMended(id, term));
+      link.stopEntity(id, parts.events.latestTermOf(id));
     }
   }
 

@@ -185,6 +185,7 @@ final class StoreAppender implements Destination.Appender {
     reached.accumulate(reply.getClock());
     if (!reply.hasRefused()) {
       parts.forEach(part -> written.add(part.getAppend().getEventsCount()));
+      noteChanged(store, parts);
       return;
     }
     for (CopiedEvents part : parts) {
@@ -208,6 +209,14 @@ final class StoreAppender implements Destination.Appender {
 
   /** Writes one part, and returns the time that the shard's offsets have reached. */
   static long write(StoreRecords store, long source, CopiedEvents part) {
-    return store.write(idOf(part), copyOf(source, List.of(part))).getClock();
+    Reply reply = store.write(idOf(part), copyOf(source, List.of(part)));
+    noteChanged(store, List.of(part));
+    return reply.getClock();
+  }
+
+  private static void noteChanged(StoreRecords store, List<CopiedEvents> parts) {
+    store
+        .onChanged()
+        .accept(parts.stream().map(it -> it.getAppend().getPersistenceId()).distinct().toList());
   }
 }

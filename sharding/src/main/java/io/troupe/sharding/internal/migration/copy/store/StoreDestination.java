@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
 import io.troupe.actors.spi.Feature;
+import io.troupe.sharding.internal.backup.BackupModule;
+import io.troupe.sharding.internal.backup.EntityStops;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.migration.copy.core.Destination;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
@@ -8,6 +10,7 @@ import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
+import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
@@ -27,6 +30,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /**
  * The running store as the destination of a copy or an import. Events get new offsets, and reach
@@ -55,14 +59,15 @@ public final class StoreDestination implements Destination {
   public StoreDestination(
       ActorSystem system,
       NodeRun run,
-      StoreRecords store,
+      StoreRecords records,
       String journal,
       String stateStore,
       boolean comparesBytes,
       ErasedEntities erased) {
     this.erased = erased;
     this.run = run;
-    this.store = store;
+    EntityStops stops = BackupModule.stopsOf(Adapter.toTyped(system));
+    this.store = new StoreRecords(records.shards(), records.leavesOutErased(), ids -> Blocking.await(stops.stop(ids)));
     this.objects = new StoredObjects(system);
     this.states = new StoreStates(store, objects, stateStore);
     this.remembered = new RememberedEntities(store, objects);
@@ -272,7 +277,7 @@ public final class StoreDestination implements Destination {
       boolean keeps = store.shards().of(id).supports(Feature.RETENTION_FOR_PROJECTIONS);
       DeleteEvents.Builder delete =
           DeleteEvents.newBuilder().setPersistenceId(id).setTo(to).setKeepsForProjections(keeps);
-      store.write(id, Command.newBuilder().setDeleteEvents(delete));
+      store.change(id, Command.newBuilder().setDeleteEvents(delete));
     }
   }
 
@@ -306,7 +311,7 @@ public final class StoreDestination implements Destination {
   }
 
   private void save(String id, Snapshot snapshot, Written written) {
-    store.write(
+    store.change(
         id,
         Command.newBuilder()
             .setSaveSnapshot(SaveSnapshot.newBuilder().setPersistenceId(id).setSnapshot(snapshot)));
@@ -318,6 +323,6 @@ public final class StoreDestination implements Destination {
         DeleteSnapshots.newBuilder()
             .setPersistenceId(id)
             .setCriteria(StoreRecords.between(first, last));
-    store.write(id, Command.newBuilder().setDeleteSnapshots(delete));
+    store.change(id, Command.newBuilder().setDeleteSnapshots(delete));
   }
 }

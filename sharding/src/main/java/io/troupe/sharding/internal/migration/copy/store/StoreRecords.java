@@ -45,8 +45,12 @@ import troupe.shaded.protobuf.Parser;
  * Reads and writes the records of the running store, one id at a time. All methods block.
  *
  * @param leavesOutErased whether the shards refuse its writes for an erased id (I112)
+ * @param onChanged takes the ids that an entity would now recover with another state
  */
-public record StoreRecords(Shards shards, boolean leavesOutErased) {
+public record StoreRecords(Shards shards, boolean leavesOutErased, Consumer<List<String>> onChanged) {
+  public StoreRecords(Shards shards, boolean leavesOutErased) {
+    this(shards, leavesOutErased, _ -> {});
+  }
 
   public StoreRecords(Shards shards) {
     this(shards, /* leavesOutErased= */ false);
@@ -242,6 +246,12 @@ public record StoreRecords(Shards shards, boolean leavesOutErased) {
     command.setUnlessErased(
         leavesOutErased && !OwnStates.include(id) && shard.supports(Feature.UNLESS_ERASED));
     return Blocking.await(shard.write(command.build()));
+  }
+
+  /** Writes a change of what an entity recovers. */
+  void change(String id, Command.Builder command) {
+    write(id, command);
+    onChanged.accept(List.of(id));
   }
 
   public Reply write(String id, Command.Builder command) {

@@ -30,7 +30,7 @@ record StoreStates(StoreRecords store, StoredObjects objects, String source) {
   /** Returns whether the store was changed. */
   boolean write(Entity entity) {
     Optional<ChangeState.Builder> change = changeOf(entity);
-    change.ifPresent(it -> store.write(entity.id(), Command.newBuilder().setChangeState(it)));
+    change.ifPresent(it -> store.change(entity.id(), Command.newBuilder().setChangeState(it)));
     return change.isPresent();
   }
 

@@ -221,6 +221,7 @@ public final class EventStorage {
     ActorPath actor = request.actor().path();
     Optional<Recovery.Takeover> takeover = replay.takeover();
     Claimant claimant = Claimant.of(request.actor());
+    plugins.shards().actorsOfOtherIds().recovers(id, request.actor());
     DONE.thenRun(() -> onPekko.check(actor))
         .thenRun(() -> plugins.idsFromPaths().check(id, actor))
         .thenCompose(

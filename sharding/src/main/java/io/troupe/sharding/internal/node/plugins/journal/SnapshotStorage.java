@@ -56,6 +56,7 @@ public final class SnapshotStorage {
       recovery.tell(RecoveryMessages.loaded(load, Optional.empty()));
       return;
     }
+    plugins.shards().actorsOfOtherIds().recovers(id, actor);
     Claims claims = plugins.claims();
     claims
         .afterDeletions(id)

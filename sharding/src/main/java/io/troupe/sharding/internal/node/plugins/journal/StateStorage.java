@@ -58,6 +58,7 @@ public final class StateStorage {
   public CompletionStage<GetObjectResult<Object>> get(String id, Optional<RecoveringActor> actor) {
     Optional<HostTerm> entity =
         actor.isPresent() ? owners.recovers(id, actor.get()) : owners.ofEntity(id);
+    actor.ifPresent(it -> plugins.shards().actorsOfOtherIds().recovers(id, it.ref()));
     // An actor does not wait for its deletion, and its next incarnation must see it.
     CompletionStage<?> changed =
         changes

@@ -5,17 +5,22 @@ import static io.troupe.sharding.internal.migration.export.TestStore.await;
 import static io.troupe.sharding.internal.migration.export.TestStore.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Rig;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.base.pekko.SnapshotClient;
 import java.io.IOException;
+import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -28,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports and copies of entities that were read before, and so run with an earlier state. */
 @Tag("ci")
@@ -43,7 +50,7 @@ class RunningEntitiesTest {
 
   @TempDir private Path files;
 
-  private record Read(ActorRef<String> replyTo) {}
+  record Read(ActorRef<String> replyTo) implements Serializable {}
 
   @BeforeAll
   static void start() {
@@ -59,8 +66,17 @@ class RunningEntitiesTest {
             }
             """
                 .formatted(directory));
-    sharding().init(Entity.of(LOG, it -> new Log(it.getEntityId())));
-    sharding().init(Entity.of(NOTE, it -> new Note(it.getEntityId())));
+    startTypes(sharding());
+  }
+
+  private static void startTypes(ReplicatedSharding sharding) {
+    sharding.init(Entity.of(LOG, it -> new Log(it.getEntityId())));
+    sharding.init(Entity.of(NOTE, it -> new Note(it.getEntityId())));
+  }
+
+  /** An entity whose id has a dash takes that id as its persistence id. */
+  private static PersistenceId persistenceIdOf(EntityTypeKey<Read> type, String id) {
+    return id.contains("-") ? PersistenceId.ofUniqueId(id) : PersistenceId.of(type.name(), id);
   }
 
   @AfterAll
@@ -108,24 +124,25 @@ class RunningEntitiesTest {
     assertThat(read(NOTE, "state")).isEqualTo("imported");
   }
 
-  @Test
-  void an_entity_follows_each_copy_also_if_that_only_deletes() {
-    String id = "Log|copied";
+  @ParameterizedTest
+  @ValueSource(strings = {"copied", "own-id"})
+  void an_entity_follows_each_copy_also_if_that_only_deletes(String entity) {
+    String id = persistenceIdOf(LOG, entity).id();
     SnapshotClient snapshots = new SnapshotClient(store.system(), OLD_SNAPSHOTS, TIMEOUT);
-    assertThat(read(LOG, "copied")).isEmpty();
+    assertThat(read(LOG, entity)).isEmpty();
 
     store.write(OLD, id, 1, "a");
     store.write(OLD, id, 2, "b");
-    assertThat(copyAndRead("copied")).isEqualTo("ab");
+    assertThat(copyAndRead(entity)).isEqualTo("ab");
 
     await(snapshots.save(new SnapshotMetadata(id, 1, 1), "A"));
-    assertThat(copyAndRead("copied")).isEqualTo("Ab");
+    assertThat(copyAndRead(entity)).isEqualTo("Ab");
 
     await(snapshots.delete(await(snapshots.newest(id, Long.MAX_VALUE)).orElseThrow().metadata()));
-    assertThat(copyAndRead("copied")).isEqualTo("ab");
+    assertThat(copyAndRead(entity)).isEqualTo("ab");
 
     await(store.journal(OLD).deleteTo(id, 1));
-    assertThat(copyAndRead("copied")).isEqualTo("b");
+    assertThat(copyAndRead(entity)).isEqualTo("b");
   }
 
   @Test
@@ -142,12 +159,53 @@ class RunningEntitiesTest {
     assertThat(STARTED_LOGS).containsOnlyOnce("replayed");
   }
 
+  @Test
+  @Tag("full")
+  void entities_with_other_persistence_ids_see_an_import_on_whichever_node_they_run()
+      throws IOException {
+    List<String> lines = new ArrayList<>();
+    List<EntityRef<Read>> entities = new ArrayList<>();
+    try (Rig cluster =
+        Rig.of(3, files.resolve("cluster"))
+            .settings(
+                """
+                troupe.sharding.shards = 5
+                pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }
+                """)
+            .onStart(node -> startTypes(ReplicatedSharding.get(node)))
+            .start()) {
+      ReplicatedSharding sharding = ReplicatedSharding.get(cluster.system("node-1"));
+      for (int i = 0; i < 10; i++) {
+        lines.add("{'kind':'history','id':'log-%d','highest':1}".formatted(i));
+        lines.add("{'kind':'event','id':'log-%d','sequenceNr':1,REST}".formatted(i));
+        lines.add("{'kind':'state','id':'note-%d','revision':7,REST}".formatted(i));
+        entities.add(sharding.entityRefFor(LOG, "log-" + i));
+        entities.add(sharding.entityRefFor(NOTE, "note-" + i));
+      }
+      EntityRef<Read> other = sharding.entityRefFor(LOG, "not-imported");
+      assertThat(read(other)).isEmpty();
+      assertThat(entities).map(RunningEntitiesTest::read).containsOnly("");
+
+      importLines(
+          ShardingAdmin.get(cluster.system("node-2")),
+          "'histories':10,'events':10,'snapshots':0,'states':10",
+          lines);
+
+      assertThat(entities).map(RunningEntitiesTest::read).containsOnly("imported");
+      assertThat(read(other)).isEmpty();
+    }
+  }
+
   private static ReplicatedSharding sharding() {
     return ReplicatedSharding.get(store.kit().system());
   }
 
   private static String read(EntityTypeKey<Read> type, String id) {
-    return await(sharding().entityRefFor(type, id).ask(Read::new, TIMEOUT));
+    return read(sharding().entityRefFor(type, id));
+  }
+
+  private static String read(EntityRef<Read> entity) {
+    return await(entity.ask(Read::new, TIMEOUT));
   }
 
   private static String copyAndRead(String id) {
@@ -158,18 +216,23 @@ class RunningEntitiesTest {
   }
 
   private void importLines(String counts, String... lines) throws IOException {
+    importLines(store.admin(), counts, List.of(lines));
+  }
+
+  private void importLines(ShardingAdmin admin, String counts, List<String> lines)
+      throws IOException {
     String text =
         "{'format':'troupe-export','version':1}\n%s\n{'kind':'end',%s,'remembered':0}"
             .formatted(String.join("\n", lines), counts)
             .replace("REST", "'timestamp':1,'payload':{'serializer':20,'text':'imported'}")
             .replace('\'', '"');
     Path file = Files.writeString(files.resolve("lines"), text);
-    assertThat(done(store.admin().importFrom(file, _ -> {})).refused()).isEmpty();
+    assertThat(done(admin.importFrom(file, _ -> {})).refused()).isEmpty();
   }
 
   private static final class Log extends EventSourcedBehavior<Read, String, String> {
     private Log(String id) {
-      super(PersistenceId.of(LOG.name(), id));
+      super(persistenceIdOf(LOG, id));
       STARTED_LOGS.add(id);
     }
 
@@ -191,7 +254,7 @@ class RunningEntitiesTest {
 
   private static final class Note extends DurableStateBehavior<Read, String> {
     private Note(String id) {
-      super(PersistenceId.of(NOTE.name(), id));
+      super(persistenceIdOf(NOTE, id));
     }
 
     @Override
