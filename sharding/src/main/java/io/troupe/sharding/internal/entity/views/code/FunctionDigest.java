@@ -74,7 +74,7 @@ public final class FunctionDigest {
   private final ClassFiles files;
   private final MessageDigest hash = sha256();
   private final Map<Object, Integer> numbers = new HashMap<>();
-  private final Map<Object, Object> keysOfObjects = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Object> keysOfObjects = new IdentityHashMap<>();
   private final Deque<Supplier<String>> open = new ArrayDeque<>();
 
   /** Types wait until the code that is called by name is done. */
@@ -111,7 +111,7 @@ public final class FunctionDigest {
     List<String> names = types.stream().map(ClassFiles::nameOf).toList();
     ClassLoader loader =
         Objects.requireNonNullElseGet(
-            function.getClass().getClassLoader(), ClassLoader::getSystemClassLoader);
+            function.getClass().getClassLoader(), FunctionDigest.class::getClassLoader);
     List<String> anchors =
         Stream.concat(Stream.of(Lambda.homeOf(function.getClass())), names.stream()).toList();
     FunctionDigest digest = new FunctionDigest(new ClassFiles(loader, anchors));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.sharding.View;
+import io.troupe.sharding.ViewKey;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.URL;
@@ -176,7 +177,8 @@ class FunctionDigestTest {
         Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {View.RowMaker.class}, (_, _, _) -> null);
     Function<String, String> composed = Function.<String>identity().andThen(String::trim);
-    View.RowMaker<String, String> holder = (text, _) -> composed.apply(text);
+    View.RowMaker<String, String> holder =
+        (text, rows) -> rows.put(ViewKey.of(), composed.apply(text));
 
     for (Object function : List.of(proxy, holder)) {
       assertThatThrownBy(() -> FunctionDigest.of(function, List.of()))
