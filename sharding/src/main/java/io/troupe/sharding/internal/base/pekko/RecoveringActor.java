@@ -121,9 +121,14 @@ public final class RecoveringActor {
     return ref;
   }
 
-  @SuppressWarnings("deprecation") // exact for a local actor, and needs no watcher
   public boolean isStopped() {
-    return ref.isTerminated();
+    return isStopped(ref);
+  }
+
+  /** Returns whether an actor of this ActorSystem has stopped. */
+  @SuppressWarnings("deprecation") // exact for a local actor, and needs no watcher
+  public static boolean isStopped(ActorRef actor) {
+    return actor.isTerminated();
   }
 
   private static Optional<RecoveringActor> heldBy(Object callback) {

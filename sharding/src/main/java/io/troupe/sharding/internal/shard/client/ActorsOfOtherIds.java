@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.client;
 
+import io.troupe.sharding.internal.base.pekko.RecoveringActor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +46,7 @@ public final class ActorsOfOtherIds {
         .toList();
   }
 
-  @SuppressWarnings("deprecation") // exact for a local actor, and needs no watcher
   private static boolean runs(ActorRef actor) {
-    return !actor.isTerminated();
+    return !RecoveringActor.isStopped(actor);
   }
 }
