@@ -22,7 +22,8 @@ public enum Feature {
   UNLESS_ERASED,
 
   /** Each payload of an export has a checksum. */
-  EXPORT_CHECKSUMS;
+  EXPORT_CHECKSUMS,
+
   /** The rows of a view name the digest of their function, and a new digest makes them again. */
   VIEW_DIGESTS,
 

@@ -16,6 +16,8 @@ import org.junit.jupiter.api.io.TempDirFactory;
  */
 public final class DirectoriesInMemory implements TempDirFactory {
   private static final Path MEMORY = Path.of("/dev/shm");
+  private static final boolean RUNS_NODES =
+      DirectoriesInMemory.class.getResource("/io/troupe/actors/Troupe.class") != null;
   private static final long ENOUGH_BYTES = 4L << 30;
 
   @Override
@@ -27,7 +29,7 @@ public final class DirectoriesInMemory implements TempDirFactory {
   /** Makes such a directory without JUnit. The caller deletes it. */
   public static Path create() throws IOException {
     return Boolean.getBoolean("tests.inMemory") && hasRoomInMemory()
-        ? Files.createTempDirectory(linkToMemory(), "junit-")
+        ? Files.createTempDirectory(RUNS_NODES ? linkToMemory() : MEMORY, "junit-")
         : Files.createTempDirectory("junit-");
   }
 

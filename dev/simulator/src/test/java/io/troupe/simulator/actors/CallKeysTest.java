@@ -136,7 +136,8 @@ class CallKeysTest extends CallSteps {
     world.forgetTerms();
     node.wipe();
     node.configure(
-        ConfigFactory.parseString("troupe.sharding { bootstrap = command, shards = " + shards + " }")
+        ConfigFactory.parseString(
+                "troupe.sharding { bootstrap = command, shards = " + shards + " }")
             .withFallback(ConfigFactory.parseString("troupe.compatibility.max-level = newest")));
     node.restart();
     start();

@@ -204,7 +204,7 @@ class LaggingProjectionTest {
       Jobs.done(ShardingAdmin.get(system).backup(backups, false, _ -> {}));
     }
     try (Rig cluster =
-        rig("new").settings("troupe.sharding { shards = 5, await-restore = on }").startUnready()) {
+        rig("new").settings("troupe.sharding { shards = 5, bootstrap = command }").startUnready()) {
       ActorSystem<?> system = cluster.system("node-1");
       Jobs.done(ShardingAdmin.get(system).restore(backups, _ -> {}));
       assertThat(Meter.queried(system, "gas")).containsExactly(21L, 22L, 23L, 24L, 25L);

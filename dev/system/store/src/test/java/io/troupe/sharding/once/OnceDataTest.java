@@ -165,7 +165,8 @@ class OnceDataTest {
     done(ShardingAdmin.get(old).export(file, UNSEEN));
     String atLevel7 = "troupe.compatibility.max-level = 7\n";
 
-    try (Rig cluster = newCluster(atLevel7 + "troupe.sharding.await-restore = on").startUnready()) {
+    try (Rig cluster =
+        newCluster(atLevel7 + "troupe.sharding.bootstrap = command").startUnready()) {
       assertThat(get(ShardingAdmin.get(cluster.system("node-1")).restore(backups, UNSEEN)))
           .asString()
           .contains("needs compatibility level 8");

@@ -38,7 +38,8 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
   Attempt(Plan<O, E> plan, ActorSystem<?> system) {
     CompletableFuture<ProjectionClaim> claim = new CompletableFuture<>();
     LastHandled<E> handled = new LastHandled<>(plan.observer(), () -> claim.join().noteEventKey());
-    WholeEvents whole = new WholeEvents(plan.offsets() instanceof AtMostOnce && plan.feed().isPresent());
+    WholeEvents whole =
+        new WholeEvents(plan.offsets() instanceof AtMostOnce && plan.feed().isPresent());
     super(
         plan.id(),
         new ClaimedSource<>(plan.source(), claim, whole, handled::sourceFailed),

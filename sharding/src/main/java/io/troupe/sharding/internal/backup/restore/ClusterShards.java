@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.backup.restore;
 
-import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.actors.spi.Feature;
+import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.client.Shard;

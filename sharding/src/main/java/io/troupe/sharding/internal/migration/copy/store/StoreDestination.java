@@ -67,7 +67,9 @@ public final class StoreDestination implements Destination {
     this.erased = erased;
     this.run = run;
     EntityStops stops = BackupModule.stopsOf(Adapter.toTyped(system));
-    this.store = new StoreRecords(records.shards(), records.leavesOutErased(), ids -> Blocking.await(stops.stop(ids)));
+    this.store =
+        new StoreRecords(
+            records.shards(), records.leavesOutErased(), ids -> Blocking.await(stops.stop(ids)));
     this.objects = new StoredObjects(system);
     this.states = new StoreStates(store, objects, stateStore);
     this.remembered = new RememberedEntities(store, objects);

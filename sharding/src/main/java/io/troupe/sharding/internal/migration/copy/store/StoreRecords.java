@@ -47,7 +47,8 @@ import troupe.shaded.protobuf.Parser;
  * @param leavesOutErased whether the shards refuse its writes for an erased id (I112)
  * @param onChanged takes the ids that an entity would now recover with another state
  */
-public record StoreRecords(Shards shards, boolean leavesOutErased, Consumer<List<String>> onChanged) {
+public record StoreRecords(
+    Shards shards, boolean leavesOutErased, Consumer<List<String>> onChanged) {
   public StoreRecords(Shards shards, boolean leavesOutErased) {
     this(shards, leavesOutErased, _ -> {});
   }
