@@ -56,15 +56,25 @@ class RollingUpgradeTest {
     cluster.close();
   }
 
-  /** Has the fewest starts that show a rollback, and the level held by an old node. */
+  /**
+   * Has the fewest starts that show a missing step, a rollback, and the level held by an old node.
+   */
   @Test
   void no_request_to_an_entity_fails_in_an_upgrade_with_a_rollback() throws Exception {
     prepare(ENTITIES, Load.LIGHT, NATIVE, NATIVE, JAVA);
-    Build released = Build.of(Release.LATEST);
-    Build today = Build.todayWithoutArchive();
+    // The data directories are not below this one, so the nodes are servers.
+    String ofServer = "-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("tmp"));
+    Build released = Build.of(Release.LATEST).withOptions(ofServer);
+    Build withoutSteps = Build.todayWithoutArchive().withOptions(ofServer);
+    Build today = withoutSteps.withOptions("-Dtroupe.private-network=on");
     cluster.startAll(released, RELEASED);
 
-    cluster.restart(1, today, "node 1 is upgraded");
+    cluster.stop(1);
+    Map<Path, Integer> files = filesOfFirstNode();
+    assertThat(cluster.startRefused(1, withoutSteps)).contains("troupe.private-network = on");
+    assertThat(filesOfFirstNode()).isEqualTo(files);
+    cluster.start(1, today);
+    cluster.awaitRequests("node 1 is upgraded");
     cluster.restart(1, released, "node 1 is rolled back");
     upgradeAll(today);
     assertLateRollbackIsRefused(released);
