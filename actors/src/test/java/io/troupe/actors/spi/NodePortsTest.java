@@ -7,11 +7,17 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.testing.DirectoriesOnDisk;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The hosts and directories are only values: nothing is bound, called or written. */
 class NodePortsTest {
+  @TempDir(factory = DirectoriesOnDisk.class)
+  Path directory;
+
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
@@ -47,14 +53,14 @@ class NodePortsTest {
         .doesNotThrowAnyException();
   }
 
-  private static Config config(String host, String artery, String troupe) {
+  private Config config(String host, String artery, String troupe) {
     return ConfigFactory.parseString(
             """
             pekko.actor.provider = remote
             pekko.remote.artery { canonical.hostname = "%s", %s }
-            troupe { node-id = node-1, %s }
+            troupe { node-id = node-1, data-dir = "%s", %s }
             """
-                .formatted(host, artery, troupe))
+                .formatted(host, artery, directory, troupe))
         .withFallback(ConfigFactory.defaultReference());
   }
 }

@@ -8,6 +8,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.testing.DirectoriesOnDisk;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,12 +57,15 @@ class SettingsTest {
           127.0.0.1; node-id = a, data-dir = /var/lib/bank;            false
           """)
   void a_node_whose_port_is_beyond_loopback_needs_tls_or_a_private_network(
-      String host, String settings, boolean isRefused) {
+      String host,
+      String settings,
+      boolean isRefused,
+      @TempDir(factory = DirectoriesOnDisk.class) Path directory) {
     Config config =
         ConfigFactory.load(
             ConfigFactory.parseString(
-                "pekko.management.http.hostname = \"%s\", troupe { %s }"
-                    .formatted(host, settings)));
+                "pekko.management.http.hostname = \"%s\", troupe { data-dir = \"%s\", %s }"
+                    .formatted(host, directory, settings)));
 
     Throwable refusal = catchThrowable(() -> Troupe.check("test", config));
 

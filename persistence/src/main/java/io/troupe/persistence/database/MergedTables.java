@@ -87,6 +87,8 @@ final class MergedTables {
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(database, "[0-9]*.{sst,ldb}" + DAMAGED)) {
       files.forEach(file -> kept.put(Manifest.numberOf(file), file));
+    } catch (NoSuchFileException _) {
+      // LevelDB has yet to create the database.
     }
     return kept;
   }

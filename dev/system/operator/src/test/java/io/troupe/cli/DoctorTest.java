@@ -15,6 +15,7 @@ import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.testing.DirectoriesOnDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -27,7 +28,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
  * The doctor on real nodes. Its verdict on this machine and this JVM is accepted, whatever it is.
@@ -48,7 +48,7 @@ class DoctorTest {
       }
       """;
 
-  @TempDir(factory = TempDirFactory.Standard.class)
+  @TempDir(factory = DirectoriesOnDisk.class)
   Path directory;
 
   private static String addressOf(ActorSystem<?> node) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.testing.DirectoriesOnDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,6 @@ import org.apache.pekko.management.javadsl.PekkoManagement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Nodes on loopback that are servers, as their data directory is not below their temporary one. */
 @Tag("full")
@@ -26,7 +26,7 @@ class ServerTrustTest {
       """;
   private static final String ROLE = "/troupe/role";
 
-  @TempDir(factory = TempDirFactory.Standard.class)
+  @TempDir(factory = DirectoriesOnDisk.class)
   private Path directory;
 
   @Test

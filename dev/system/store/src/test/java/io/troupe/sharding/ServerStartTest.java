@@ -22,6 +22,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
+import io.troupe.testing.DirectoriesOnDisk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -37,7 +38,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.io.TempDirFactory;
 
 /** A server begins nothing by itself, and keeps its data only where data lasts. */
 class ServerStartTest {
@@ -49,7 +49,7 @@ class ServerStartTest {
       troupe.paxos.request-timeout = 3s
       """;
 
-  @TempDir(factory = TempDirFactory.Standard.class)
+  @TempDir(factory = DirectoriesOnDisk.class)
   Path directory;
 
   private final Map<Address, Group<String, String, String>> groups = new ConcurrentHashMap<>();

@@ -28,6 +28,7 @@ import io.troupe.sharding.internal.migration.export.StoreReader;
 import io.troupe.sharding.internal.migration.export.TableExport;
 import io.troupe.sharding.internal.migration.rehearsal.RehearsalPlan;
 import io.troupe.sharding.internal.migration.rehearsal.RehearsalRun;
+import io.troupe.sharding.internal.node.RestoreGate;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.job.Blocking;
@@ -288,7 +289,8 @@ public final class OperatorJobs {
   }
 
   private void requireNoRestore() {
-    if (!store.shards().restoreGate().problems().isEmpty()) {
+    RestoreGate gate = store.shards().restoreGate();
+    if (!gate.problems().isEmpty()) {
       throw new Refusal("this store waits for a restore: ask again when that is done");
     }
   }

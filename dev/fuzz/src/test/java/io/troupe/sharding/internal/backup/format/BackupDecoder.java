@@ -60,7 +60,7 @@ public final class BackupDecoder implements Decoder {
   @Override
   public List<byte[]> seeds() throws IOException {
     return List.of(
-        Inputs.of(FILE, ObjectFraming.wrap(increment, ObjectFraming.VERSION)),
+        Inputs.of(FILE, ObjectFraming.wrap(increment, ObjectFraming.VERSION_OF_LEVEL_7)),
         Inputs.of(MANIFEST, increment.toByteArray()),
         Inputs.of(PIECE, BackupRecords.newBuilder().addRecords(RECORD).build().toByteArray()));
   }
@@ -73,7 +73,7 @@ public final class BackupDecoder implements Decoder {
         choice == PIECE
             ? BackupRecords.parseFrom(rest)
             : BackupRecords.newBuilder().addRecords(RECORD).build();
-    byte[] piece = ObjectFraming.wrap(records, ObjectFraming.VERSION);
+    byte[] piece = ObjectFraming.wrap(records, ObjectFraming.VERSION_OF_LEVEL_7);
     Manifest.Builder manifest = increment.toBuilder();
     manifest
         .getPiecesBuilder(0)
@@ -87,7 +87,7 @@ public final class BackupDecoder implements Decoder {
             ? rest
             : ObjectFraming.wrap(
                 choice == MANIFEST ? Manifest.parseFrom(rest) : manifest.build(),
-                ObjectFraming.VERSION));
+                ObjectFraming.VERSION_OF_LEVEL_7));
     read();
   }
 
