@@ -61,8 +61,8 @@ public final class Operator extends Program {
 
     Path file = directory.resolve("export.jsonl");
     see("exported", done(get(admin.export(file, "Notes", step -> {}))).events());
-    see("away", done(get(admin.erase("Notes", "anna", step -> {}))));
     see("imported", done(get(admin.importFrom(file, step -> {}))).events());
+    see("away", done(get(admin.erase("Notes", "anna", step -> {}))));
     see("entity", add(system, "c"));
   }
 

@@ -73,6 +73,12 @@ public interface ReplicaHost {
    */
   boolean awaitsInit();
 
+  /**
+   * Returns the kind and name of a group, a register or a synod that has had no data here, and no
+   * other member with data in reach, for a while, and that this node may not begin.
+   */
+  Optional<String> notBegun();
+
   /** Does what {@link io.troupe.actors.Troupe#init} does. */
   CompletionStage<Done> init();
 

@@ -204,6 +204,11 @@ public final class Node implements ReplicaHost, Extension {
   }
 
   @Override
+  public Optional<String> notBegun() {
+    return running().beginPermit().waiting().map(Addressee::toString);
+  }
+
+  @Override
   public CompletionStage<Done> init() {
     BeginPermit permit = host().beginPermit();
     return CompletableFuture.runAsync(

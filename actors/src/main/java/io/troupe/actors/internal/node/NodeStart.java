@@ -143,7 +143,8 @@ final class NodeStart {
         Identity prober = new Identity(system.name(), self, directory.id(), isGuest, ofProbe);
         root = refuseBesideOlderNodes(prober, directory, level, filter);
       }
-      beginPermit = BeginPermit.open(directory, !hasRun, settings.waitsForCommand());
+      beginPermit =
+          BeginPermit.open(directory, !hasRun, settings.waitsForCommand(), surroundings::nanoTime);
       level.store(Compatibility.OLDEST);
       for (NodeModule module : settings.modules()) {
         module.prepare(settings.config(), directory.path());

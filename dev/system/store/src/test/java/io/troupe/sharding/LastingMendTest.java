@@ -431,7 +431,7 @@ class LastingMendTest {
     done(node.admin().export(file, "diary", "moved", it -> {}));
     String renamed = "arrived";
     Files.writeString(file, Files.readString(file).replace("diary|moved", "diary|" + renamed));
-    done(node.admin().importFrom(file, it -> {}));
+    done(node.admin().allowingCalls().importFrom(file, it -> {}));
 
     assertThat(node.refusal(TO_FIRST, renamed)).contains("timer bad");
     assertThat(node.mend(TO_FIRST.keepingTimers(), renamed).after()).isEqualTo("a");

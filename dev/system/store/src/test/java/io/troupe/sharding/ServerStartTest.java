@@ -22,6 +22,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.testing.DirectoriesOnDisk;
 import java.io.IOException;
 import java.io.InputStream;
@@ -162,7 +163,7 @@ class ServerStartTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_restore_begins_no_group_as_its_backup_has_none() {
     String settings = NodeSettings.NO_NETWORK + "troupe.sharding.bootstrap = command\n";
     try (Rig cluster = cluster(List.of("node-1"), settings)) {
@@ -178,12 +179,20 @@ class ServerStartTest {
       assertThat(get(ShardingAdmin.get(cluster.system()).restore(backups, _ -> {})))
           .isInstanceOf(AdminResult.Done.class);
       requireNoSeatIsGiven(cluster.system());
+      until("health names the group", () -> codesOf(cluster), it -> it.contains("group-not-begun"));
 
       assertThat(get(ShardingAdmin.get(cluster.system()).init()))
           .isInstanceOf(AdminResult.Done.class);
       requireSeatOfAnna(cluster.system(), "anna");
       assertThat(Accounts.balance(cluster.system(), "anna")).isEqualTo(300);
+      until("the finding is gone", () -> codesOf(cluster), it -> !it.contains("group-not-begun"));
     }
+  }
+
+  private static List<String> codesOf(Rig cluster) {
+    return ShardingAdmin.get(cluster.system()).health().orElseThrow().findings().stream()
+        .map(Finding::code)
+        .toList();
   }
 
   @Test

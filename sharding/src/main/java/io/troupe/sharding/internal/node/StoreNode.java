@@ -4,6 +4,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.base.EntitySettings;
+import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.base.LastResult;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.base.ShardingDispatcher;
@@ -262,6 +263,7 @@ public final class StoreNode implements Extension {
     health.problems().add("the closed store", migrationGate::problems);
     health.problems().add("the restore", restoreGate::problems);
     health.problems().add("the bootstrap", bootstrap::problems);
+    health.problems().add("the application's groups", this::groupsNotBegun);
     health.problems().add("the database", database::problems);
     health.problems().add("the engine", engineChange::problems);
     health.problems().add("erasure", maintenance::problems);
@@ -275,6 +277,18 @@ public final class StoreNode implements Extension {
         .add(
             "the calls",
             () -> PausedKinds.problems(shards.ledCalls(), () -> PausedKinds.served(health)));
+  }
+
+  private List<Finding> groupsNotBegun() {
+    return host.notBegun().stream()
+        .map(member ->
+            FindingCode.GROUP_NOT_BEGUN.of(
+                List.of(self.node()),
+                "the %s serves nothing: it has no data on node %s, nor on a member that leads it"
+                    .formatted(member, self.node()),
+                "if it had data, start its members with their volumes. To begin it empty, as after"
+                    + " a restore, run `troupe init` at that node"))
+        .toList();
   }
 
   private void prepareDeparture() {

@@ -89,7 +89,7 @@ public final class Guard {
       return Optional.empty();
     }
     String start =
-        "listens on %s:%d, beyond loopback".formatted(bound.getHostString(), bound.getPort());
+        "listens on %s:%s, beyond loopback".formatted(bound.getHostString(), bound.getPort());
     if (!credentials.areNeeded()) {
       return Optional.of(
           start
