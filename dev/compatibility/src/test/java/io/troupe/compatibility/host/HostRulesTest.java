@@ -182,7 +182,6 @@ class HostRulesTest {
             "FunctionDigest",
             "HiddenFields",
             "JacksonJson",
-            "Lambda",
             "LinkedJackson",
             "NodeExtension",
             "NodeModules",

@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +9,7 @@ import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.ViewRow;
 import io.troupe.sharding.Views;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.spi.StoredViews;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,6 +55,42 @@ class ChangedViewTest extends StoreSteps {
     world.pass(ofSeconds(15));
     assertThat(valuesAt(0)).containsOnly("second");
     assertThat(calls).hasValue(ENTITIES);
+  }
+
+  @Test
+  void a_function_that_captures_the_name_of_its_node_makes_all_rows_again() {
+    begin(VIEW);
+
+    for (int node = 0; node < 3; node++) {
+      String name = "node-" + node;
+      roll(VIEW, (word, rows) -> rows.put(ViewKey.of(word), name.substring(0, 4)), node);
+    }
+    world.pass(ofSeconds(15));
+
+    assertThat(valuesAt(0)).containsOnly("node");
+  }
+
+  @Test
+  void health_names_a_view_whose_leaders_have_different_functions_for_long() {
+    begin(VIEW);
+
+    roll(VIEW, second, 0);
+    world.pass(ofMinutes(1));
+    assertThat(findings()).isEmpty();
+
+    world.pass(ofMinutes(10));
+    assertThat(findings()).isNotEmpty().allMatch(it -> it.remedy().contains("withVersion"));
+
+    roll(VIEW, second, 1, 2);
+    world.pass(ofSeconds(15));
+    assertThat(findings()).isEmpty();
+  }
+
+  private List<Finding> findings() {
+    return world.admin(0).health().stream()
+        .flatMap(health -> health.findings().stream())
+        .filter(it -> it.code().equals("view-incomplete"))
+        .toList();
   }
 
   @Test

@@ -14,16 +14,26 @@ import java.util.List;
 final class LeaderAgreement {
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10));
 
+  /** A rolling update of a small cluster takes less. */
+  static final Duration PATIENCE = Duration.ofMinutes(10);
+
+  private final long sinceNanos;
   private boolean isReached;
+  private boolean isOverdue;
   private int checks;
   private long nextCheckNanos;
 
   LeaderAgreement(long nowNanos) {
+    this.sinceNanos = nowNanos;
     this.nextCheckNanos = nowNanos;
   }
 
   boolean isReached() {
     return isReached;
+  }
+
+  boolean isOverdue() {
+    return isOverdue;
   }
 
   long nextCheckNanos() {
@@ -38,6 +48,7 @@ final class LeaderAgreement {
             .filter(it -> !it.getIsDropped() && !it.getIsWithdrawn())
             .filter(it -> it.getName().equals(own.getName()) && it.getType().equals(own.getType()))
             .allMatch(it -> it.getLeaderFunction() == own.getLeaderFunction());
+    isOverdue = !isReached && nowNanos - sinceNanos >= PATIENCE.toNanos();
     nextCheckNanos = nowNanos + PAUSES.pause(++checks).toNanos();
   }
 }

@@ -213,7 +213,7 @@ final class ViewBuilder implements LeaderWork.Duty {
    */
   private CompletionStage<Boolean> step(KeptViews kept) {
     long now = setup.steps().nowNanos();
-    setup.findings().note(shard.number(), kept);
+    setup.findings().note(shard.number(), kept, this::isOverdue);
     List<Supplier<CompletionStage<?>>> work = new ArrayList<>();
     long sleepNanos = Long.MAX_VALUE;
     for (RecoveredRows type : setup.types().values()) {
@@ -287,6 +287,11 @@ final class ViewBuilder implements LeaderWork.Duty {
 
   private LeaderAgreement agreementOn(KeptView view, long nowNanos) {
     return agreements.computeIfAbsent(view.getNumber(), _ -> new LeaderAgreement(nowNanos));
+  }
+
+  private boolean isOverdue(KeptView view) {
+    LeaderAgreement agreement = agreements.get(view.getNumber());
+    return agreement != null && agreement.isOverdue() && ViewRecords.hasStaleRows(view);
   }
 
   private CompletionStage<?> checkAgreement(KeptView view, LeaderAgreement agreement) {

@@ -11,17 +11,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The views that an entity keeps closed, or that are read without some entities, in the shards that
- * this node leads. Thread-safe.
+ * The views that an entity keeps closed, that are read without some entities, or whose leaders have
+ * different functions, in the shards that this node leads. Thread-safe.
  */
 final class ViewFindings {
-  private final Map<Integer, KeptViews> byShard = new ConcurrentHashMap<>();
+  private final Map<Integer, List<Finding>> byShard = new ConcurrentHashMap<>();
 
-  void note(int shard, KeptViews kept) {
-    byShard.put(shard, kept);
+  /** Notes the views of a shard, and for which of them the leaders' agreement is overdue. */
+  void note(int shard, KeptViews kept, Predicate<KeptView> isOverdue) {
+    byShard.put(
+        shard,
+        kept.getViewsList().stream()
+            .filter(view -> !view.getIsDropped())
+            .flatMap(view ->
+                Stream.of(
+                    failed(view),
+                    incomplete(view),
+                    Optional.of(view).filter(isOverdue).map(ViewFindings::disagreement)))
+            .flatMap(Optional::stream)
+            .toList());
   }
 
   void forget(int shard) {
@@ -31,12 +43,20 @@ final class ViewFindings {
   /** The lines have no ids, as health is open to callers who may not read data. */
   List<Finding> problems() {
     return byShard.values().stream()
-        .flatMap(kept -> kept.getViewsList().stream())
-        .filter(view -> !view.getIsDropped())
-        .flatMap(view -> Stream.concat(failed(view).stream(), incomplete(view).stream()))
+        .flatMap(List::stream)
         .distinct()
         .sorted(Comparator.comparing(Finding::summary))
         .toList();
+  }
+
+  private static Finding disagreement(KeptView view) {
+    return FindingCode.VIEW_INCOMPLETE.of(
+        ("the view %s keeps old rows of type %s, as the leaders of the shards have had different"
+                + " code for its function for over %d min")
+            .formatted(
+                view.getName(), Printable.of(view.getType()), LeaderAgreement.PATIENCE.toMinutes()),
+        "run one build of the application on all nodes, or give the view a new version with"
+            + " withVersion");
   }
 
   /** Nobody reads the rows of a type that is withdrawn. */

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The class files of a class loader, by internal names such as {@code shop/Cart}. One thread. */
@@ -43,12 +44,16 @@ final class ClassFiles {
           "com/google/",
           "io/troupe/sharding/View");
 
+  private static final Pattern INSIDE_TROUPE =
+      Pattern.compile("io/troupe/(protocols|[a-z]+/internal)/");
+
   private final ClassLoader loader;
   private final List<String> anchors;
   private final Map<String, Optional<ClassModel>> files = new HashMap<>();
+  private final Map<String, TopPackage> tops = new HashMap<>();
 
   /**
-   * @param anchors classes near which the subtypes of any type may lie
+   * @param anchors classes whose top packages are the application
    */
   ClassFiles(ClassLoader loader, List<String> anchors) {
     this.loader = loader;
@@ -56,7 +61,7 @@ final class ClassFiles {
   }
 
   static boolean isOfLibrary(String type) {
-    return LIBRARIES.stream().anyMatch(type::startsWith);
+    return LIBRARIES.stream().anyMatch(type::startsWith) || INSIDE_TROUPE.matcher(type).lookingAt();
   }
 
   static String nameOf(Class<?> type) {
@@ -130,9 +135,17 @@ final class ClassFiles {
     return type.findAttribute(Attributes.permittedSubclasses())
         .map(sealed -> sealed.permittedSubclasses().stream().map(ClassEntry::asInternalName))
         .orElseGet(() ->
-            Stream.concat(Stream.of(nameOf(type)), anchors.stream())
-                .filter(near -> !isOfLibrary(near))
-                .flatMap(near -> SubtypeIndex.near(near, loader).of(nameOf(type)).stream()));
+            Stream.concat(Stream.of(topOf(nameOf(type))), application())
+                .flatMap(top -> top.directSubtypesOf(nameOf(type))));
+  }
+
+  /** Returns the top packages of the anchors. */
+  Stream<TopPackage> application() {
+    return anchors.stream().filter(it -> !isOfLibrary(it)).map(this::topOf);
+  }
+
+  private TopPackage topOf(String type) {
+    return tops.computeIfAbsent(type, _ -> TopPackage.of(type, loader));
   }
 
   /**

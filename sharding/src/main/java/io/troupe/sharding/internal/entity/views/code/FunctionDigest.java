@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.entity.views.code;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.sharding.internal.entity.comparison.ClassDefinition;
-import io.troupe.sharding.internal.entity.views.code.Lambda.Call;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
@@ -24,23 +23,16 @@ import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.classfile.instruction.NewReferenceArrayInstruction;
 import java.lang.classfile.instruction.TypeCheckInstruction;
 import java.lang.reflect.AccessFlag;
-import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
-import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
-import java.time.ZoneId;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,50 +43,46 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Digests a function, and all code of the application that it may run: the methods that it calls
- * with their overrides, the initializers of the static fields that it reads, the objects that it
- * has captured, and the methods that libraries may call back, such as {@code compareTo}.
+ * with their overrides, the methods that libraries may call back, such as {@code compareTo}, and
+ * the initializers of the classes whose static fields it reads. Each such part gets a number when
+ * it is first met, and other parts name it by that number. So the names that a compiler gives to
+ * lambdas do not count.
  *
- * <p>Each such part gets a number when it is first met, and other parts name it by that number. So
- * the names that a compiler gives to lambdas do not count.
+ * <p>No value of the running program counts, as the nodes of one release may differ in it. Any code
+ * may have made a captured value, or filled a static field. For a function that has such a value,
+ * the digest therefore covers all code of the application.
  */
 public final class FunctionDigest {
   private static final int MAX_PARTS = 200_000;
+
+  /** An initializer may start a whole framework, which is not worth following. */
+  private static final int MAX_PARTS_OF_INITIALIZERS = 2_000;
+
+  private static final String LAMBDA = "$$Lambda";
   private static final String MAKE = "make(Ljava/lang/Object;Lio/troupe/sharding/View$Rows;)V";
   private static final String INITIALIZER = "<clinit>()V";
   private static final Pattern TYPE_IN_DESCRIPTOR = Pattern.compile("L([^;<]+)[;<]");
   private static final Pattern NUMBER_OF_COMPILER = Pattern.compile("(?<=[$])[0-9]+");
 
-  /** A final field of a captured object. */
-  private record Held(Object owner, Field field) {}
-
   private final ClassFiles files;
   private final MessageDigest hash = sha256();
   private final Map<Object, Integer> numbers = new HashMap<>();
-  private final IdentityHashMap<Object, Object> keysOfObjects = new IdentityHashMap<>();
   private final Deque<Supplier<String>> open = new ArrayDeque<>();
-
-  /** Types wait until the code that is called by name is done. */
-  private final Deque<Supplier<String>> openTypes = new ArrayDeque<>();
-
+  private final Deque<Supplier<String>> initializers = new ArrayDeque<>();
   private final Set<String> instantiated = new LinkedHashSet<>();
   private final Set<String> virtualSignatures = new LinkedHashSet<>(List.of(MAKE));
-  private final Set<String> namesOfReadFields = new HashSet<>();
-  private final List<Held> unread = new ArrayList<>();
+
+  /** For each instantiated type, how many of the virtual signatures have been followed. */
+  private final Map<String, Integer> followed = new HashMap<>();
 
   /** The owners of the abstract methods that are called, by the methods' names. */
   private final Map<String, String> abstractMethods = new LinkedHashMap<>();
 
   private final Set<String> implementedNames = new HashSet<>();
-
-  /**
-   * False once callbacks are followed. A {@code toString} reads all fields, also one such as a
-   * port, in which the nodes of one release differ.
-   */
-  private boolean takesValues = true;
+  private boolean coversApplication;
 
   private FunctionDigest(ClassFiles files) {
     this.files = files;
@@ -113,10 +101,10 @@ public final class FunctionDigest {
         Objects.requireNonNullElseGet(
             function.getClass().getClassLoader(), FunctionDigest.class::getClassLoader);
     List<String> anchors =
-        Stream.concat(Stream.of(Lambda.homeOf(function.getClass())), names.stream()).toList();
+        Stream.concat(Stream.of(homeOf(function.getClass())), names.stream()).toList();
     FunctionDigest digest = new FunctionDigest(new ClassFiles(loader, anchors));
     try {
-      digest.add(digest.value(function) + names.stream().map(digest::type).toList());
+      digest.add(digest.function(function) + names.stream().map(digest::type).toList());
       digest.complete();
     } catch (IllegalArgumentException | LinkageError e) { // a class file is parsed as it is used
       throw new UnreadableCodeException("a class of the function cannot be read", e);
@@ -124,17 +112,49 @@ public final class FunctionDigest {
     return ByteBuffer.wrap(digest.hash.digest()).getLong() | 1;
   }
 
-  private void complete() {
-    while (!open.isEmpty() || followObjects() || !openTypes.isEmpty()) {
-      if (open.isEmpty()) {
-        takesValues = false;
-        open.addAll(openTypes);
-        openTypes.clear();
-      }
-      add(open.remove().get());
+  /** Returns the name of a class; for a lambda, that of the class in which it stands. */
+  private static String homeOf(Class<?> type) {
+    String name = ClassFiles.nameOf(type);
+    return type.isHidden() && name.contains(LAMBDA)
+        ? name.substring(0, name.lastIndexOf(LAMBDA))
+        : name;
+  }
+
+  private String function(Object function) {
+    Class<?> type = function.getClass();
+    coversApplication =
+        Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+            .flatMap(it -> Arrays.stream(it.getDeclaredFields()))
+            .anyMatch(it -> !Modifier.isStatic(it.getModifiers()));
+    String name = ClassFiles.nameOf(type);
+    Optional<Call> target = type.isHidden() ? Call.ofLambda(function) : Optional.empty();
+    if (target.isPresent()) {
+      return call(target.get());
+    } else if (type.isHidden() || Proxy.isProxyClass(type) || files.find(name).isEmpty()) {
+      throw new UnreadableCodeException(type.getName() + " has no class file");
     }
-    abstractMethods.forEach((name, owner) -> {
-      if (!implementedNames.contains(name)) {
+    instantiated.add(name);
+    return type(name);
+  }
+
+  private void complete() {
+    follow(MAX_PARTS);
+    Map<String, String> calledByFunction = new LinkedHashMap<>(abstractMethods);
+    int limit = numbers.size() + MAX_PARTS_OF_INITIALIZERS;
+    try {
+      while (!initializers.isEmpty()) {
+        open.add(initializers.remove());
+        follow(limit);
+      }
+    } catch (UnreadableCodeException _) {
+      coversApplication = true; // instead of what the initializers call
+    }
+    if (coversApplication) {
+      add(files.application().flatMap(TopPackage::digests).distinct().sorted().toList().toString());
+    }
+    calledByFunction.forEach((name, owner) -> {
+      if (!implementedNames.contains(name)
+          && !(coversApplication && files.application().anyMatch(it -> it.hasLambdaFor(name)))) {
         throw new UnreadableCodeException(
             "it calls %s.%s, and no implementation of that method is found"
                 .formatted(owner.replace('/', '.'), name));
@@ -142,15 +162,26 @@ public final class FunctionDigest {
     });
   }
 
-  /** Adds what the code so far may call or read in known objects. Returns whether that is new. */
+  /** Adds the open parts, and all that they lead to. */
+  private void follow(int maxParts) {
+    while (!open.isEmpty() || followObjects()) {
+      add(open.remove().get());
+      if (numbers.size() > maxParts) {
+        throw new UnreadableCodeException("it may run more code than a digest can cover");
+      }
+    }
+  }
+
+  /**
+   * Adds what the code so far may call on the objects that it makes. Returns whether that is new.
+   */
   private boolean followObjects() {
     for (String type : instantiated) {
-      virtualSignatures.forEach(signature -> methods(type, signature));
+      virtualSignatures.stream()
+          .skip(followed.getOrDefault(type, 0))
+          .forEach(signature -> methods(type, signature));
+      followed.put(type, virtualSignatures.size());
     }
-    List<Held> read =
-        unread.stream().filter(it -> namesOfReadFields.contains(it.field().getName())).toList();
-    unread.removeIf(it -> namesOfReadFields.contains(it.field().getName()));
-    read.forEach(it -> open.add(() -> value(Lambda.read(it.field(), it.owner()))));
     return !open.isEmpty();
   }
 
@@ -163,78 +194,7 @@ public final class FunctionDigest {
     if (numbers.putIfAbsent(key, numbers.size()) == null) {
       queue.add(text);
     }
-    if (numbers.size() > MAX_PARTS) {
-      throw new UnreadableCodeException("it may run more code than a digest can cover");
-    }
     return "#" + numbers.get(key);
-  }
-
-  private String value(@Nullable Object value) {
-    return switch (value) {
-      case null -> "";
-      case String _,
-          Boolean _,
-          Character _,
-          Integer _,
-          Long _,
-          Double _,
-          Float _,
-          Short _,
-          Byte _,
-          BigDecimal _,
-          Duration _,
-          ZoneId _ ->
-          takesValues ? "=" + value : "";
-      case Enum<?> constant -> (takesValues ? "=" + constant.name() : "") + object(value);
-      default -> object(value);
-    };
-  }
-
-  private String object(Object object) {
-    Class<?> type = object.getClass();
-    boolean isLambda = Lambda.isClassOfLambda(type);
-    boolean isOfLibrary = ClassFiles.isOfLibrary(Lambda.homeOf(type));
-    boolean hidesCode =
-        isLambda
-            ? isOfLibrary && type.getDeclaredFields().length > 0
-            : type.isHidden() || Proxy.isProxyClass(type);
-    if (hidesCode) {
-      throw new UnreadableCodeException(
-          "it holds a proxy or a composed function, of the class " + type.getName());
-    } else if (isOfLibrary) {
-      return "";
-    }
-    return part(
-        keysOfObjects.computeIfAbsent(object, _ -> new Object()),
-        open,
-        () -> isLambda ? lambda(object) : instance(object));
-  }
-
-  private String lambda(Object object) {
-    Arrays.stream(object.getClass().getDeclaredMethods())
-        .forEach(it -> implementedNames.add(it.getName()));
-    Lambda lambda = Lambda.of(object, files);
-    return lambda.targets().stream().map(this::call).toList()
-        + " "
-        + lambda.captured().stream().map(this::value).toList();
-  }
-
-  private String instance(Object object) {
-    String name = ClassFiles.nameOf(object.getClass());
-    if (files.find(name).isEmpty()) {
-      throw new UnreadableCodeException(object.getClass().getName() + " has no class file");
-    }
-    instantiated.add(name);
-    for (Class<?> each = object.getClass();
-        !ClassFiles.isOfLibrary(ClassFiles.nameOf(each));
-        each = each.getSuperclass()) {
-      Arrays.stream(each.getDeclaredFields())
-          .filter(it -> Modifier.isFinal(it.getModifiers()))
-          .filter(it -> !Modifier.isStatic(it.getModifiers()))
-          .sorted(Comparator.comparing(Field::getName))
-          .forEach(it -> unread.add(new Held(object, it)));
-    }
-    return type(name);
   }
 
   private String call(Call call) {
@@ -298,7 +258,7 @@ public final class FunctionDigest {
                       it.method(),
                       it.opcode() == Opcode.INVOKEVIRTUAL
                           || it.opcode() == Opcode.INVOKEINTERFACE));
-          case FieldInstruction it -> field(it.field(), it.opcode());
+          case FieldInstruction it -> field(it.field());
           case InvokeDynamicInstruction it -> constant(it.invokedynamic());
           case LoadConstantInstruction it -> constant(it.constantEntry());
           case NewObjectInstruction it -> constant(it.className());
@@ -312,8 +272,7 @@ public final class FunctionDigest {
     return switch (constant) {
       case ClassEntry it -> types(it.asSymbol().descriptorString());
       case MethodTypeEntry it -> types(it.descriptor().stringValue());
-      case MethodHandleEntry it when it.reference() instanceof FieldRefEntry field ->
-          field(field, Opcode.GETFIELD);
+      case MethodHandleEntry it when it.reference() instanceof FieldRefEntry field -> field(field);
       case MethodHandleEntry it -> call(Call.of(it));
       case DynamicConstantPoolEntry it -> {
         implementedNames.add(it.name().stringValue()); // if it makes a lambda
@@ -326,13 +285,10 @@ public final class FunctionDigest {
     };
   }
 
-  private String field(FieldRefEntry reference, Opcode access) {
+  private String field(FieldRefEntry reference) {
     String owner = reference.owner().asInternalName();
     String name = reference.name().stringValue();
     String text = withoutNumbers(owner + " " + name) + types(reference.type().stringValue());
-    if (access == Opcode.GETFIELD) {
-      namesOfReadFields.add(name);
-    }
     if (ClassFiles.isOfLibrary(owner)) {
       return text;
     }
@@ -352,6 +308,8 @@ public final class FunctionDigest {
   }
 
   private String initializerOf(FieldModel field) {
+    coversApplication |=
+        !field.flags().has(AccessFlag.ENUM) && !field.flags().has(AccessFlag.SYNTHETIC);
     String constant =
         field
             .findAttribute(Attributes.constantValue())
@@ -360,8 +318,7 @@ public final class FunctionDigest {
     return constant
         + field.parent().orElseThrow().methods().stream()
             .filter(it -> ClassFiles.signatureOf(it).equals(INITIALIZER))
-            .flatMap(it -> it.findAttribute(Attributes.code()).stream())
-            .map(it -> new MethodCode(it).textFor(field.fieldName().stringValue(), this::operand))
+            .map(it -> part(it, initializers, () -> method(it)))
             .toList();
   }
 
@@ -377,7 +334,7 @@ public final class FunctionDigest {
     }
     return part(
         type,
-        openTypes,
+        open,
         () ->
             files.withSubtypes(type).stream()
                 .map(it -> withoutNumbers(it) + callbacksOf(it) + constantsOf(it))
@@ -415,6 +372,10 @@ public final class FunctionDigest {
 
   private static String withoutNumbers(String name) {
     return NUMBER_OF_COMPILER.matcher(name).replaceAll("");
+  }
+
+  static long hashOf(String text) {
+    return ByteBuffer.wrap(sha256().digest(text.getBytes(UTF_8))).getLong();
   }
 
   private static MessageDigest sha256() {

@@ -7,7 +7,6 @@ import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
-import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.StoreInstruction;
@@ -29,9 +28,6 @@ import java.util.stream.IntStream;
  * slots. The text therefore lacks such stores, and names a variable by the stores that reach it.
  */
 final class MethodCode {
-  /** The field of a Scala {@code object}, which all code of that object may load. */
-  private static final String SCALA_MODULE = "MODULE$";
-
   /** Stands for the store of an argument. */
   private static final int ARGUMENT = -1;
 
@@ -120,55 +116,21 @@ final class MethodCode {
     };
   }
 
-  List<Instruction> instructions() {
-    return List.copyOf(instructions);
-  }
-
   /**
    * Returns the text of all instructions.
    *
    * @param operands gives the text of an operand that names other code
    */
   String text(Function<Instruction, Optional<String>> operands) {
-    BitSet all = new BitSet();
-    all.set(0, instructions.size());
-    return text(all, operands);
-  }
-
-  /**
-   * Returns the text of the statements of a static initializer that set a field, or may fill its
-   * value. The other fields of a class often hold the rest of the application.
-   */
-  String textFor(String field, Function<Instruction, Optional<String>> operands) {
-    BitSet part = new BitSet();
-    int start = 0;
-    boolean namesField = false;
+    int[] numbers = new int[instructions.size() + 1];
     for (int at = 0; at < instructions.size(); at++) {
-      Instruction next = instructions.get(at);
-      boolean sets = next.opcode() == Opcode.PUTSTATIC;
-      namesField |=
-          next instanceof FieldInstruction access
-              && access.name().equalsString(field)
-              && (sets || !field.equals(SCALA_MODULE));
-      if (sets || at == instructions.size() - 1) {
-        part.set(start, at + 1, namesField);
-        start = at + 1;
-        namesField = false;
-      }
+      numbers[at + 1] = numbers[at] + (unused.get(at) ? 0 : 1);
     }
-    boolean takesVariable =
-        part.stream()
-            .mapToObj(at -> sources.getOrDefault(at, List.of()))
-            .flatMap(List::stream)
-            .anyMatch(store -> store != ARGUMENT && !part.get(store));
-    return takesVariable ? text(operands) : text(part, operands);
-  }
-
-  private String text(BitSet part, Function<Instruction, Optional<String>> operands) {
-    part.andNot(unused);
-    Function<Integer, Integer> number = at -> at == ARGUMENT ? at : part.get(0, at).cardinality();
+    Function<Integer, Integer> number = at -> at == ARGUMENT ? at : numbers[at];
     StringBuilder text = new StringBuilder();
-    for (int at : part.stream().toArray()) {
+    for (int at = unused.nextClearBit(0);
+        at < instructions.size();
+        at = unused.nextClearBit(at + 1)) {
       Instruction next = instructions.get(at);
       Bytecode.Instruction same = plain.get(at);
       List<Integer> stores = sources.getOrDefault(at, List.of()).stream().map(number).toList();
@@ -183,14 +145,12 @@ final class MethodCode {
       text.append(same.targets().stream().map(number).toList()).append('\n');
     }
     for (Handler it : handlers) {
-      if (!part.get(it.start(), it.end()).isEmpty()) {
-        text.append(
-            List.of(
-                number.apply(it.start()),
-                number.apply(it.end()),
-                number.apply(it.target()),
-                it.type()));
-      }
+      text.append(
+          List.of(
+              number.apply(it.start()),
+              number.apply(it.end()),
+              number.apply(it.target()),
+              it.type()));
     }
     return text.toString();
   }

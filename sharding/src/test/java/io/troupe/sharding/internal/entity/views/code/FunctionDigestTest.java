@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.sharding.View;
-import io.troupe.sharding.ViewKey;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.URL;
@@ -13,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
@@ -23,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compiles releases of an application, and compares the digests of their functions. */
 class FunctionDigestTest {
@@ -39,7 +38,7 @@ class FunctionDigestTest {
         record Fixed(long net) implements Price { public long cents() { return net + 11; } }
         sealed interface Status { String text(); }
         record Open() implements Status { public String text() { return "open"; } }
-        enum Colour { RED, BLUE }
+        enum Colour { RED(14), BLUE(0); final int shade; Colour(int shade) { this.shade = shade; } }
         record Item(int weight) implements Comparable<Item> {
           public int compareTo(Item other) { return weight - other.weight; }
         }
@@ -49,16 +48,12 @@ class FunctionDigestTest {
         }
         record Settings(int limit, int port) {}
 
-        static final List<String> UNUSED = List.of("unused");
-        static final Map<String, Integer> RATES = new HashMap<>();
-        static { RATES.put("rate", 14); }
-        static final int SIZE = "".length();
 
         static int rate(int depth) {
           final int offset = 15;
           int sum = 0;
           for (int at = 0; at < depth; at++) { sum += rate(depth - 1); }
-          return sum + offset + RATES.get("rate");
+          return sum + offset;
         }
 
         static final View.RowMaker<Cart, Object> ONE = (cart, rows) -> {
@@ -84,6 +79,11 @@ class FunctionDigestTest {
         public static Object reference() { return (View.RowMaker<Cart, Object>) Cart::putRows; }
         public static Object captured() { return by(cart -> 19, new Settings(20, 8080)); }
         public static Object object() { return new Above(21); }
+        public static Object ofNode() {
+          String node = UUID.randomUUID().toString();
+          Price price = () -> node.length();
+          return (View.RowMaker<Cart, Object>) (cart, rows) -> System.out.println(node + price.cents());
+        }
       }
       """;
 
@@ -115,21 +115,115 @@ class FunctionDigestTest {
         .isNotEqualTo(digestOf(form, unchanged()));
   }
 
+  /** Each function reads {@code it}, which a declaration of its class makes. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "static final List<Object> it = new ArrayList<>(); static { add(@); } static void add(int"
+            + " n) { it.add(n); }",
+        "static int it; static { load(); } static void load() { it = @; }",
+        "static final int other, it; static { if (\"a\".length() > @) { other = 1; it = 1; } else {"
+            + " other = 2; it = 7; } }",
+        "static final Object it = List.of(@, call()); static native int unread(); static int call()"
+            + " { return \"\".isEmpty() ? 0 : unread(); }",
+        "static final Map<String, Integer> it = new HashMap<>(); static { it.put(\"rate\", @); }",
+        "static final List<Object> it = new ArrayList<>(); static class Main { void start() {"
+            + " it.add(@); } }",
+        "static int it; static class Main { void start() { it = @; } }"
+      })
+  void a_change_of_the_code_that_fills_a_static_field_changes_the_digest(String members)
+      throws Exception {
+    assertThatOneAndFiveDiffer(
+        members
+            + """
+            public static View.RowMaker<String, Object> made() {
+              return (text, rows) -> rows.put(ViewKey.of(text), it);
+            }
+            """);
+  }
+
+  /** Another class than the function's makes the value, and passes it through a third class. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "@",
+        "new Object() { int limit = @; }",
+        "new Object() { IntSupplier limit = () -> @; }",
+        "java.util.regex.Pattern.compile(\"@\")",
+        "java.time.LocalDate.of(2020, @, 1)",
+        "Optional.<IntSupplier>of(() -> @)",
+        "get@()",
+        "Comparator.<String, Integer>comparing(text -> text.indexOf(@))",
+        "Function.<String>identity().andThen(text -> text + @)",
+        "Predicate.<String>not(text -> text.length() > @)"
+      })
+  void a_change_of_the_code_that_makes_a_captured_value_changes_the_digest(String value)
+      throws Exception {
+    assertThatOneAndFiveDiffer(
+        """
+        static IntSupplier get1() { return () -> 1; }
+        static IntSupplier get5() { return () -> 5; }
+        public static Object made() { return Wiring.of(%s); }
+        } class Wiring { static Object of(Object it) { return Functions.by(it); }
+        } class Functions {
+          static View.RowMaker<String, Object> by(Object it) {
+            return (text, rows) -> rows.put(ViewKey.of(text), it);
+          }
+        """
+            .formatted(value));
+  }
+
   @Test
-  void another_layout_a_debug_flag_and_unused_code_change_no_digest() throws Exception {
-    String moved =
-        SOURCE
-            .replace("\n", "\n\n")
-            .replace("13", "31")
-            .replace("17", "71")
-            .replace("8080", "9090")
-            .replace("\"unused\"", "\"other\"")
-            .replace(
-                "/*before*/",
-                "static final Runnable FIRST = () -> List.of(new Object() {}, 1e9, \"rate\");");
-    Path again = compile(moved, "-g:none");
+  void a_static_initializer_in_another_top_package_counts_with_all_that_it_calls()
+      throws Exception {
+    String rates =
+        """
+        package partner;
+        public class Rates {
+          public static int rate;
+          static { load(); }
+          static void load() { rate = 1; }
+        }
+        """;
+    String source = SOURCE.replace("sum + offset", "partner.Rates.rate");
+
+    assertThat(digestOf("lambda", compile(source, "-g", rates)))
+        .isNotEqualTo(digestOf("lambda", compile(source, "-g", rates.replace("1", "5"))));
+  }
+
+  private void assertThatOneAndFiveDiffer(String members) throws Exception {
+    String source = SOURCE.substring(0, SOURCE.indexOf("/*before*/")) + members + "}";
+
+    assertThat(digestOf("made", compile(source.replace("@", "1"), "-g")))
+        .isNotEqualTo(digestOf("made", compile(source.replace("@", "5"), "-g")));
+  }
+
+  @Test
+  void nodes_of_one_release_have_one_digest_whatever_their_functions_capture() throws Exception {
+    assertThat(digestOf("ofNode", unchanged())).isEqualTo(digestOf("ofNode", unchanged()));
+  }
+
+  @Test
+  void another_layout_and_a_debug_flag_change_no_digest() throws Exception {
+    Path again = compile(SOURCE.replace("\n", "\n\n"), "-g:none");
 
     for (String form : FORMS) {
+      assertThat(digestOf(form, again)).as(form).isEqualTo(digestOf(form, unchanged()));
+    }
+  }
+
+  @Test
+  void unused_code_does_not_count_for_a_function_of_the_state_alone() throws Exception {
+    String other =
+        SOURCE
+            .replace("13", "31")
+            .replace("8080", "9090")
+            .replace(
+                "/*before*/",
+                "Runnable first() { return () -> List.of(new Object() {}, 1e9, \"rate\"); }");
+    Path again = compile(other, "-g:none");
+
+    for (String form : List.of("lambda", "reference")) {
       assertThat(digestOf(form, again)).as(form).isEqualTo(digestOf(form, unchanged()));
     }
   }
@@ -145,7 +239,9 @@ class FunctionDigestTest {
       }
     }
 
-    assertThat(digestOf("lambda", jar)).isEqualTo(digestOf("lambda", unchanged()));
+    for (String form : FORMS) {
+      assertThat(digestOf(form, jar)).as(form).isEqualTo(digestOf(form, unchanged()));
+    }
   }
 
   @Test
@@ -172,18 +268,13 @@ class FunctionDigestTest {
   }
 
   @Test
-  void a_proxy_and_a_function_that_a_library_has_composed_are_refused() {
+  void a_proxy_is_refused() {
     Object proxy =
         Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {View.RowMaker.class}, (_, _, _) -> null);
-    Function<String, String> composed = Function.<String>identity().andThen(String::trim);
-    View.RowMaker<String, String> holder =
-        (text, rows) -> rows.put(ViewKey.of(), composed.apply(text));
 
-    for (Object function : List.of(proxy, holder)) {
-      assertThatThrownBy(() -> FunctionDigest.of(function, List.of()))
-          .isInstanceOf(UnreadableCodeException.class);
-    }
+    assertThatThrownBy(() -> FunctionDigest.of(proxy, List.of()))
+        .isInstanceOf(UnreadableCodeException.class);
   }
 
   private static synchronized Path unchanged() throws IOException {
@@ -194,11 +285,16 @@ class FunctionDigestTest {
   }
 
   private static Path compile(String source, String debugFlag) throws IOException {
+    return compile(source, debugFlag, "");
+  }
+
+  private static Path compile(String source, String debugFlag, String rates) throws IOException {
     Path classes = Files.createTempDirectory(directory, "release");
     List<String> arguments = new ArrayList<>(List.of("-proc:none", debugFlag));
     arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
     arguments.addAll(List.of("-d", classes.toString()));
     arguments.add(Files.writeString(classes.resolve("Shop.java"), source).toString());
+    arguments.add(Files.writeString(classes.resolve("Rates.java"), rates).toString());
     assertThat(
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, arguments.toArray(String[]::new)))
