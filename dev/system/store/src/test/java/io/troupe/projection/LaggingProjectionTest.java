@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.rig.Jobs;
 import io.troupe.rig.Rig;
+import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Mend;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
@@ -19,10 +20,13 @@ import io.troupe.sharding.spi.ProjectionStatus.State;
 import io.troupe.sharding.spi.StoredProjections;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +52,11 @@ class LaggingProjectionTest {
   @TempDir Path directory;
 
   private TestCluster onTestClock() {
-    return TestCluster.in(directory)
+    return onTestClock("cluster");
+  }
+
+  private TestCluster onTestClock(String name) {
+    return TestCluster.in(directory.resolve(name))
         .size(1)
         .at(Instant.parse("2030-01-31T09:00:00Z"))
         .settings(ConfigFactory.parseResources("projection.conf"))
@@ -222,6 +230,185 @@ class LaggingProjectionTest {
   }
 
   @Test
+  void an_imported_projection_gets_the_deleted_events_that_it_had_not_passed() {
+    Path file = directory.resolve("store.jsonl");
+    try (Rig cluster = rig("old").start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      run(system, seen.byTag(system, "gas"));
+      Meter.add(system, "gas", 1, 10);
+      seen.awaitOnce(1, 10);
+      awaitNothingKept(system);
+      Meter.add(system, "gas", 11, 15);
+      seen.awaitOnce(1, 15);
+      each(system, "gas", ProjectionSlot::pause);
+      Meter.add(system, "gas", 16, 30);
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      Jobs.done(admin.export(file, _ -> {}));
+      assertThat(Jobs.done(admin.importFrom(file, _ -> {})).refused()).isEmpty();
+    }
+    try (Rig cluster = rig("new").settings("troupe.sharding.shards = 5").start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      assertThat(Jobs.done(admin.importFrom(file, _ -> {})).refused()).isEmpty();
+      assertThat(Meter.queried(system, "gas")).containsExactly(26L, 27L, 28L, 29L, 30L);
+
+      each(system, "gas", ProjectionSlot::resume);
+      run(system, seen.byTag(system, "gas"));
+
+      Seen.awaitCaughtUp(system, "gas");
+      seen.awaitOnce(1, 30);
+      awaitNothingKept(system);
+      Copied repeated = Jobs.done(admin.importFrom(file, _ -> {}));
+      assertThat(repeated.refused()).isEmpty();
+      assertThat(repeated.events()).isZero();
+      Meter.add(system, "gas", 31, 35);
+      seen.awaitOnce(1, 35);
+    }
+  }
+
+  @Test
+  void an_import_keeps_deleted_events_also_for_a_projection_whose_offset_it_leaves_out() {
+    Path file = directory.resolve("store.jsonl");
+    try (Rig cluster = rig("old").start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      run(system, seen.byTag(system, "gas"));
+      each(system, "gas", ProjectionSlot::pause);
+      Meter.add(system, "gas", 1, 10);
+      Jobs.done(ShardingAdmin.get(system).export(file, _ -> {}));
+    }
+    try (Rig cluster = rig("new").onStart(Cart::init).start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Cart.add(system, "anna", "gas", 11);
+
+      assertThat(Jobs.done(ShardingAdmin.get(system).importFrom(file, _ -> {})).warnings())
+          .anyMatch(it -> it.contains("[gas] are left out"));
+
+      assertThat(Waiting.get(new StoredProjections(system).statusOfAll())).hasSize(1);
+      run(system, seen.byTag(system, "gas"));
+      seen.awaitOnce(1, 11);
+    }
+  }
+
+  @Test
+  void an_import_goes_on_within_kept_events_and_deletes_also_the_highest() throws IOException {
+    try (Rig cluster = rig("new").start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      Waiting.get(new StoredProjections(system).slot("gas", "all").pause());
+      Jobs.done(admin.importFrom(fileOf("'deletedTo':2", 3, 4, "first"), _ -> {}));
+      String kept = "'deletedTo':6,'keptAfter':2";
+
+      Copied other = Jobs.done(admin.importFrom(fileOf(kept, 3, 6, "other"), _ -> {}));
+      Copied same = Jobs.done(admin.importFrom(fileOf(kept, 3, 6, "first"), _ -> {}));
+
+      assertThat(other.refused()).containsOnlyKeys("Meter|gas");
+      assertThat(same.refused()).isEmpty();
+      assertThat(Meter.queried(system, "gas")).isEmpty();
+      each(system, "gas", ProjectionSlot::resume);
+      run(
+          system,
+          ReplicatedProjection.atLeastOnce(
+              ProjectionId.of("gas", "all"),
+              EventSourcedProvider.<String>eventsByTag(
+                  system, ReplicatedReadJournal.IDENTIFIER, "gas"),
+              () -> Handler.fromFunction(it -> seen.add(it.sequenceNr()))));
+      seen.awaitOnce(3, 6);
+    }
+  }
+
+  /** Returns an export of one history, whose events are texts. */
+  private Path fileOf(String bounds, int first, int last, String text) throws IOException {
+    List<String> lines = new ArrayList<>();
+    lines.add("{'format':'troupe-export','version':7}");
+    lines.add("{'kind':'history','id':'Meter|gas',%s,'highest':%d}".formatted(bounds, last));
+    for (int number = first; number <= last; number++) {
+      lines.add(
+          ("{'kind':'event','id':'Meter|gas','sequenceNr':%d,'timestamp':1,'tags':['gas'],"
+                  + "'payload':{'serializer':20,'text':'%s'}}")
+              .formatted(number, text));
+    }
+    lines.add(
+        "{'kind':'end','histories':1,'events':%d,'snapshots':0,'states':0,'remembered':0}"
+            .formatted(last - first + 1));
+    return Files.writeString(
+        directory.resolve(text + last + ".jsonl"), String.join("\n", lines).replace('\'', '"'));
+  }
+
+  @Test
+  void a_cluster_at_level_7_refuses_a_backup_and_an_export_with_kept_events() {
+    URI backups = directory.resolve("backups").toUri();
+    Path file = directory.resolve("store.jsonl");
+    try (Rig cluster = rig("old").start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Waiting.get(new StoredProjections(system).slot("gas", "all").pause());
+      Meter.add(system, "gas", 1, 10);
+      Jobs.done(ShardingAdmin.get(system).backup(backups, true, _ -> {}));
+      Jobs.done(ShardingAdmin.get(system).export(file, _ -> {}));
+    }
+    String atLevel7 = "troupe.compatibility.max-level = 7\n";
+    try (Rig cluster =
+        rig("restored").settings(atLevel7 + "troupe.sharding.bootstrap = command").startUnready()) {
+      assertThat(Waiting.get(ShardingAdmin.get(cluster.system("node-1")).restore(backups, _ -> {})))
+          .asString()
+          .contains("needs compatibility level 8");
+    }
+    try (Rig cluster = rig("imported").settings(atLevel7).start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      assertThat(Waiting.get(ShardingAdmin.get(system).importFrom(file, _ -> {})))
+          .asString()
+          .contains("needs compatibility level 8");
+      assertThat(Meter.queried(system, "gas")).isEmpty();
+    }
+  }
+
+  @Test
+  void an_imported_projection_refuses_a_reset_that_would_count_twice() {
+    Path file = directory.resolve("store.jsonl");
+    try (TestCluster cluster = onTestClock("old")) {
+      ActorSystem<?> system = cluster.system("node-1");
+      Popularity.init(system);
+      Cart.add(system, "anna", "tea", 300);
+      cluster.timePasses(ofDays(2));
+      Jobs.done(ShardingAdmin.get(system).export(file, _ -> {}));
+    }
+    try (TestCluster cluster = onTestClock("new")) {
+      ActorSystem<?> system = cluster.system("node-1");
+      cluster.timePasses(ofDays(2));
+      Jobs.done(ShardingAdmin.get(system).importFrom(file, _ -> {}));
+
+      assertThatThrownBy(() -> each(system, "popularity", it -> it.reset(Offset.noOffset())))
+          .hasMessageContaining("would count events twice");
+    }
+  }
+
+  @Test
+  void the_plan_of_an_undo_names_the_events_that_projections_may_have_skipped() {
+    try (Rig cluster = rig("mended").onStart(Cart::init).start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      for (long quantity : new long[] {1, 2, 100, 200}) {
+        Cart.add(system, "anna", "tea", quantity);
+      }
+      Mend first = Mend.toEvent("Cart", 2);
+      Jobs.done(admin.mend(first, planOf(admin, first).versions(), _ -> {}));
+      assertThat(planOf(admin, Mend.undo("Cart")).changes().getFirst().notes())
+          .anyMatch(it -> it.contains("the events 3-4 count again, but a projection"));
+
+      Cart.add(system, "anna", "tea", 3);
+      Cart.add(system, "anna", "tea", 4);
+      Mend wider = Mend.toEvent("Cart", 1);
+      Jobs.done(admin.mend(wider, planOf(admin, wider).versions(), _ -> {}));
+
+      assertThat(planOf(admin, Mend.undo("Cart")).changes().getFirst().notes())
+          .anyMatch(it -> it.contains("the events 2,5-6 count again, but a projection"));
+    }
+  }
+
+  private static Mend.Plan planOf(ShardingAdmin admin, Mend mend) {
+    return Jobs.done(admin.planMend(mend, List.of("anna"), _ -> {}));
+  }
+
+  @Test
   void a_new_projection_gets_no_event_that_a_repair_has_taken_back() {
     try (Rig cluster = rig("mended").onStart(Cart::init).start()) {
       ActorSystem<?> system = cluster.system("node-1");
@@ -298,7 +485,7 @@ class LaggingProjectionTest {
       for (String name : List.of("popularity", "grouped")) {
         assertThatThrownBy(() -> each(system, name, it -> it.reset(Offset.noOffset())))
             .hasMessageContaining("would count events twice")
-            .hasMessageContaining("under a new name");
+            .hasMessageContaining("under a new name gets no deleted event");
       }
       each(system, "popularity", it -> it.resetToNumber(1)); // its offset is before that
       each(system, "tea", it -> it.reset(Offset.noOffset()));

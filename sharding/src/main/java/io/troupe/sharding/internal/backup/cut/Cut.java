@@ -96,6 +96,11 @@ public final class Cut implements AutoCloseable {
     return new Pages(request(shard, Optional.empty()));
   }
 
+  /** Returns the {@link #records}, and the deleted events that are kept for projections. */
+  public Pages recordsWithKeptEvents(int shard) {
+    return new Pages(ofBackup(shard, Optional.empty()));
+  }
+
   /**
    * Returns what has changed in a shard since a base that its {@link #summary} has confirmed. They
    * are for a backup, and so include the deleted events that are kept for projections.

@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -408,13 +409,26 @@ final class EntityPlan {
             start -> {
               requireEvents(start, stored.newest());
               return replaceSnapshot(
-                  MendEntity.newBuilder().setUndo(true), present, start, undoNote());
+                  MendEntity.newBuilder().setUndo(true),
+                  present,
+                  start,
+                  undoNote() + noteOfSkipped(start));
             })
         .thenApply(Outcome.class::cast);
   }
 
   private String undoNote() {
     return "undoes the mend '" + status.getLast().getRequest() + "'";
+  }
+
+  /** The store does not know whether a projection has passed an event before or after the mend. */
+  private String noteOfSkipped(Snapshot start) {
+    List<String> events = mends.takenBackSince(MendList.of(start));
+    return events.isEmpty()
+        ? ""
+        : ("; the events %s count again, but a projection that has reached them since that mend has"
+                + " skipped them for good: add them to its read model with a command of your own")
+            .formatted(String.join(",", events));
   }
 
   /** The state after the mend is recovered from the new snapshot's bytes, as the entity will do. */

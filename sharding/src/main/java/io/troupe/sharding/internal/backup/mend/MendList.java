@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.backup.mend;
 import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.Snapshot;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -81,6 +82,28 @@ public record MendList(List<ListedMend> all) {
         .filter(it -> it.getTo() < Math.min(event, it.getAt()))
         .filter(it -> it.getAt() > other.lastUnknown() && !other.all.contains(it))
         .findFirst();
+  }
+
+  /** Returns the events that count again with an earlier list, as texts such as 3 or 6-7. */
+  List<String> takenBackSince(MendList earlier) {
+    List<String> ranges = new ArrayList<>();
+    for (ListedMend mend : all.stream().filter(ListedMend::hasTo).toList()) {
+      long after = mend.getTo();
+      for (ListedMend old : earlier.all) {
+        if (old.hasTo() && old.getAt() > after && old.getTo() < mend.getAt()) {
+          addRange(after, old.getTo(), ranges);
+          after = old.getAt();
+        }
+      }
+      addRange(after, mend.getAt(), ranges);
+    }
+    return ranges;
+  }
+
+  private static void addRange(long after, long last, List<String> ranges) {
+    if (after < last) {
+      ranges.add(after + 1 == last ? Long.toString(last) : (after + 1) + "-" + last);
+    }
   }
 
   MendList upTo(long event) {

@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.EnumMap;
@@ -160,13 +161,19 @@ public final class ExportReader {
 
   private History beginHistory(JsonFields fields) {
     long highest = fields.number("highest", 1, MAX_NUMBER);
-    history =
+    History.Builder bounds =
         History.newBuilder()
             .setPersistenceId(id(fields))
             .setHighest(highest)
-            .setDeletedTo(fields.has("deletedTo") ? fields.number("deletedTo", 0, highest) : 0)
-            .build();
-    lastNumber = history.getDeletedTo();
+            .setDeletedTo(fields.has("deletedTo") ? fields.number("deletedTo", 0, highest) : 0);
+    if (fields.has("keptAfter")) {
+      if (bounds.getDeletedTo() == 0) {
+        throw JsonFields.wrong("keptAfter", "needs a deletedTo above it");
+      }
+      bounds.setKeptAfter(fields.number("keptAfter", 0, bounds.getDeletedTo() - 1));
+    }
+    history = bounds.build();
+    lastNumber = KeptEvents.goneTo(history);
     lastOffset = 0;
     return history;
   }

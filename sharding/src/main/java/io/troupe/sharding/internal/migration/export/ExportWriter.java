@@ -81,11 +81,12 @@ final class ExportWriter {
   private void add(History history) throws IOException {
     String id = history.getPersistenceId();
     if (!id.equals(openHistory)) {
-      write(
-          begin(LineKind.HISTORY)
-              .text("id", id)
-              .number("deletedTo", history.getDeletedTo())
-              .number("highest", history.getHighest()));
+      JsonLine line =
+          begin(LineKind.HISTORY).text("id", id).number("deletedTo", history.getDeletedTo());
+      if (history.hasKeptAfter()) {
+        line.number("keptAfter", history.getKeptAfter());
+      }
+      write(line.number("highest", history.getHighest()));
     }
     for (EventRecord event : history.getEventsList()) {
       write(lineOf(id, event));

@@ -11,12 +11,15 @@ import io.troupe.sharding.internal.backup.NodeBackups;
 import io.troupe.sharding.internal.backup.cut.Cut;
 import io.troupe.sharding.internal.base.LeaseIds;
 import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.node.plugins.projection.Positions;
+import io.troupe.sharding.internal.node.plugins.projection.ProjectionStates;
 import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
@@ -53,12 +56,15 @@ public final class StoreReader {
   private final RingView ring;
   private final NodeBackups backups;
   private final FileAccess fileAccess;
+  private final Positions positions;
 
   public StoreReader(ActorSystem<?> system) {
     this.access = StoreNode.get(system).shards();
     this.ring = StoreNode.get(system).ring();
     this.backups = BackupModule.backupsOf(system);
     this.fileAccess = FileAccess.read(system.settings().config());
+    this.positions =
+        new Positions(new ProjectionStates(access, StoreNode.get(system).run()), Steps.of(system));
   }
 
   /** Writes a part of the store to a new file. */
@@ -80,7 +86,7 @@ public final class StoreReader {
       }
       read(
           scope,
-          /* withLeftOut= */ true,
+          /* isExport= */ true,
           record -> {
             erasures.requireNoneKnown();
             add(withSeed(record), scope, writer);
@@ -168,17 +174,23 @@ public final class StoreReader {
     read(scope, false, sink, progress);
   }
 
-  /** With {@code withLeftOut}, also passes on the entities that are left out of views. */
-  private void read(Scope scope, boolean withLeftOut, RecordSink sink, Consumer<Progress> progress)
+  /**
+   * An export also gets the entities that are left out of views, and the deleted events that are
+   * kept for projections. A store without projections keeps those only for a moment, and for
+   * nobody.
+   */
+  private void read(Scope scope, boolean isExport, RecordSink sink, Consumer<Progress> progress)
       throws IOException {
     Shards shards = shards();
     Optional<Integer> only = scope.persistenceId().map(shards::numberOf);
     try (Cut cut = Blocking.await(whenOpen(backups.cuts()).take())) {
+      boolean withKept = isExport && Blocking.await(positions.hasAny());
       for (int shard = 0; shard < cut.shards(); shard++) {
         progress.accept(new Progress("reading shards", shard, cut.shards()));
         if (only.orElse(shard) == shard) {
-          read(cut, cut.records(shard), shards, scope, sink);
-          if (withLeftOut) {
+          Cut.Pages records = withKept ? cut.recordsWithKeptEvents(shard) : cut.records(shard);
+          read(cut, records, shards, scope, sink);
+          if (isExport) {
             read(cut, cut.decisions(shard), shards, scope, sink);
           }
         }

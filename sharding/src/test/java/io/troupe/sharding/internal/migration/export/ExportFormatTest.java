@@ -73,6 +73,16 @@ class ExportFormatTest {
     assertThat(read(changed.replaceFirst("\"crc32c\":\\d+,", "").getBytes(UTF_8))).hasSize(1);
   }
 
+  @Test
+  void kept_events_are_read_and_written_in_version_7_and_wrong_bounds_are_named()
+      throws IOException {
+    String file = Files.readString(GOLDEN.resolveSibling("export-7-kept-events.jsonl"));
+
+    assertThat(write(read(file.getBytes(UTF_8)), ExportWriter.VERSION)).isEqualTo(file);
+    requireRefusal(file.replace("After\":1", "After\":2").getBytes(UTF_8), "from 0 to 1");
+    requireRefusal(file.replace("\"deletedTo\":2,", "").getBytes(UTF_8), "needs a deletedTo");
+  }
+
   static Stream<String> sameFiles() throws IOException {
     String golden = Files.readString(GOLDEN);
     return Stream.of(

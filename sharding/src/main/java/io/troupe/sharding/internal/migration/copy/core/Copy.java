@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.base.sort.DiskSorter;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class Copy implements Closeable {
     }
     History history = entity.history();
     EventRows rows = new EventRows(entity.staged());
-    long[] previous = {Math.max(stored, history.getDeletedTo())};
+    long[] previous = {Math.max(stored, KeptEvents.goneTo(history))};
     long[] order = {0};
     entity
         .events(stored)

@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.migration.export.Scope;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
+import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,7 +42,7 @@ public final class Staging implements RecordSink, Closeable {
     if (record.hasHistory()) {
       History history = record.getHistory();
       history.getEventsList().forEach(events::add);
-      if (Math.max(events.last(), history.getDeletedTo()) == history.getHighest()) {
+      if (Math.max(events.last(), KeptEvents.goneTo(history)) == history.getHighest()) {
         ids.add(fragment.setHistory(history.toBuilder().clearEvents()).addAllEvents(events.end()));
         events = new EventPages(spool);
       }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.migration.copy.file;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.base.OwnStates;
 import io.troupe.sharding.internal.migration.copy.core.Copy;
@@ -55,6 +56,7 @@ public final class ProjectionImport implements Copy.Marks {
       new PriorityQueue<>(Comparator.comparingLong(Arrival::mark));
   private final List<String> leftOut = new ArrayList<>();
   private int states;
+  private boolean hasKeptEvents;
 
   public ProjectionImport(StoreRecords store, Positions positions) {
     this.store = store;
@@ -64,6 +66,7 @@ public final class ProjectionImport implements Copy.Marks {
 
   /** Takes a record of the file if it is a projection's, and returns whether it is. */
   public boolean takes(BackupRecord record) {
+    hasKeptEvents |= record.getHistory().hasKeptAfter();
     String id = record.getState().getPersistenceId();
     if (!id.startsWith(OwnStates.PROJECTIONS)) {
       return false;
@@ -91,6 +94,9 @@ public final class ProjectionImport implements Copy.Marks {
     byName.forEach((name, arrivals) -> {
       if (isInUse(name, arrivals)) {
         leftOut.add(name);
+        if (hasKeptEvents) {
+          makeKnown(name, arrivals);
+        }
       } else {
         Layout layout = layoutsOfFile.get(name);
         held.addAll(layout == null ? arrivals : inRanges(name, layout, arrivals));
@@ -101,6 +107,17 @@ public final class ProjectionImport implements Copy.Marks {
       if (halted.get(index).position().getImportStep() == Import.HELD) {
         untranslated.add(held.get(index));
       }
+    }
+  }
+
+  /** Has the store keep the file's deleted events for a projection that has not started here. */
+  private void makeKnown(String name, List<Arrival> arrivals) {
+    Layout layout = layoutsOfFile.get(name);
+    if (layout != null) {
+      Blocking.await(layouts.readOrCreate(name, layout.getRanges()));
+    } else if (Blocking.await(positions.list(Optional.of(name))).isEmpty()) {
+      Blocking.await(
+          Stages.all(arrivals.stream().map(it -> positions.update(it.slot(), same -> same))));
     }
   }
 
@@ -168,7 +185,7 @@ public final class ProjectionImport implements Copy.Marks {
     }
   }
 
-  private static Position placed(Position here, Arrival arrival, Object offset) {
+  private Position placed(Position here, Arrival arrival, Object offset) {
     Position.Builder placed =
         StoredOffsets.movedTo(here, offset)
             .setImportStep(Import.TRANSLATED)
@@ -176,6 +193,10 @@ public final class ProjectionImport implements Copy.Marks {
             .setIsPaused(here.getIsPaused() || arrival.position().getIsPaused());
     if (!here.hasFeed() && arrival.position().hasFeed()) {
       placed.setFeed(arrival.position().getFeed());
+    }
+    if (arrival.position().getUsesEventKeys()
+        && store.shards().all().getFirst().supports(Feature.RETENTION_FOR_PROJECTIONS)) {
+      placed.setUsesEventKeys(true);
     }
     return placed.build();
   }

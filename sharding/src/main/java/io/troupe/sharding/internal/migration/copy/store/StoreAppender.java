@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.proto.store.CopiedEvents;
 import io.troupe.sharding.internal.proto.store.CopyEvents;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -119,7 +120,7 @@ final class StoreAppender implements Destination.Appender {
 
   static CopiedEvents.Builder begin(String id, long after, History history) {
     return CopiedEvents.newBuilder()
-        .setFollowsDeleted(after > 0 && after == history.getDeletedTo())
+        .setFollowsDeleted(after > 0 && after == KeptEvents.goneTo(history))
         .setAppend(Append.newBuilder().setPersistenceId(id).setAfter(after));
   }
 

@@ -24,6 +24,7 @@ import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
+import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.util.List;
 import java.util.Optional;
@@ -145,7 +146,8 @@ public final class StoreDestination implements Destination {
     if (stored > history.getHighest() && entity.staged().getIsJournalRead()) {
       throw new RefusedIdException(
           "the store has more events than the source: they end with number " + stored);
-    } else if (common > history.getDeletedTo()) {
+    } else if (common > history.getDeletedTo()
+        || common > Math.max(KeptEvents.goneTo(history), here.getDeletedTo())) {
       requireSame(entity, common);
     } else if (here.getCopiedFrom() != source
         && (stored < history.getDeletedTo()
@@ -254,7 +256,7 @@ public final class StoreDestination implements Destination {
     String id = entity.id();
     History history = entity.history();
     StagedId.Builder staged = entity.staged();
-    if (history.getDeletedTo() == history.getHighest()
+    if (KeptEvents.goneTo(history) == history.getHighest()
         && staged.getStored() < history.getHighest()) {
       StoreAppender.write(
           store, source, StoreAppender.begin(id, history.getHighest(), history).build());
@@ -268,7 +270,12 @@ public final class StoreDestination implements Destination {
           .filter(snapshot -> store.snapshotFrom(id, snapshot.getSequenceNr()).isEmpty())
           .forEachOrdered(snapshot -> save(id, snapshot, written));
     }
-    if (staged.getIsSnapshotStoreRead() && staged.getStored() > 0 && history.getDeletedTo() > 0) {
+    // The events that a file has for projections were written as all others.
+    boolean hasKept = history.hasKeptAfter() && staged.getStored() <= history.getHighest();
+    if (hasKept
+        || (staged.getIsSnapshotStoreRead()
+            && staged.getStored() > 0
+            && history.getDeletedTo() > 0)) {
       deleteEvents(id, history.getDeletedTo());
     }
     written.states().add(states.write(entity) ? 1 : 0);

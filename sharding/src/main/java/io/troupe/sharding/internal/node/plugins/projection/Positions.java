@@ -121,6 +121,12 @@ public record Positions(ProjectionStates states, Steps steps) {
     return list(name, _ -> true, /* mayBeStale= */ false).thenApply(Positions::withoutRetired);
   }
 
+  /** Returns whether the store has a position or a layout. Each shard must answer. */
+  public CompletionStage<Boolean> hasAny() {
+    return ids(OwnStates.PROJECTIONS, _ -> true, /* mayBeStale= */ false)
+        .thenApply(ids -> !ids.isEmpty());
+  }
+
   /** Returns all positions of a projection, also the retired ones. */
   CompletionStage<List<Read>> listWithRetired(String name) {
     return list(Optional.of(name), any -> true, /* mayBeStale= */ false);

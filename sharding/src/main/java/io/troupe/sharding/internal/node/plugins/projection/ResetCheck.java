@@ -67,8 +67,9 @@ public record ResetCheck(Positions positions, Duration keyRetention) {
   private static UnsupportedOperationException refusal(Slot slot) {
     return new UnsupportedOperationException(
         ("a reset of the %s would count events twice, as their keys from EventKeys may have"
-                + " expired. To rebuild a total, start the projection under a new name, and let it"
-                + " fill new entities")
+             + " expired. Correct a total with a command of your own. A projection under a new name"
+             + " gets no deleted event, so it rebuilds a total, in new entities, only if no event"
+             + " was ever deleted, as by retention")
             .formatted(slot));
   }
 }

@@ -26,8 +26,8 @@ import troupe.shaded.protobuf.ByteString;
 
 /**
  * Fills one page with the records of a frozen shard. Deleted events are passed over, whether this
- * replica has removed them or not, so all replicas give the same pages. A backup also gets the
- * deleted events that are kept for projections.
+ * replica has removed them or not, so all replicas give the same pages. A backup or an export also
+ * gets the deleted events that are kept for projections.
  */
 final class RecordPage {
   /** A page ends with the record that reaches this size. */

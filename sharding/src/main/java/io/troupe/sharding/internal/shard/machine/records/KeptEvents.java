@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine.records;
 
+import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.KeptDeletion;
 import io.troupe.sharding.internal.proto.store.KeptDeletions;
@@ -32,6 +33,11 @@ public final class KeptEvents {
   /** Returns the sequence number up to which not even a projection can read a stream's events. */
   public static long goneTo(StreamRecord stream) {
     return stream.hasKeptAfter() ? stream.getKeptAfter() : stream.getDeletedTo();
+  }
+
+  /** Returns the sequence number up to which a backup or an export has no event of an id. */
+  public static long goneTo(History history) {
+    return history.hasKeptAfter() ? history.getKeptAfter() : history.getDeletedTo();
   }
 
   /** Has a stream keep its deleted events after a sequence number, if there are any. */
