@@ -330,7 +330,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
             """
                 .formatted(node, directory.resolve(node.value()), contacts))
         .withFallback(SimulatedDefaults.applyTo(setup.settings()))
-        .withFallback(RunDirectories.asTemporary())
+        .withFallback(RunDirectories.asTemporary(directory))
         .withFallback(COMMON);
   }
 

@@ -46,9 +46,9 @@ public final class RunDirectories {
     }
   }
 
-  /** Returns the setting by which a node takes these directories for a laptop's. */
-  static Config asTemporary() {
-    return ConfigFactory.parseMap(Map.of("java.io.tmpdir", parent().toString()));
+  /** Returns the setting by which a node takes a directory in this one for a laptop's. */
+  static Config asTemporary(Path directory) {
+    return ConfigFactory.parseMap(Map.of("java.io.tmpdir", directory.toString()));
   }
 
   private static Path parent() {

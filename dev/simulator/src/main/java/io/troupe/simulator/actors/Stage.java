@@ -205,7 +205,7 @@ public final class Stage implements AutoCloseable {
             troupe.synods.%s.members = [%s]
             """
                 .formatted(node, directory.resolve(node.value()), contacts, GROUP, all, SYNOD, all))
-        .withFallback(RunDirectories.asTemporary())
+        .withFallback(RunDirectories.asTemporary(directory))
         .withFallback(ConfigFactory.parseResources(Stage.class, "stage.conf"))
         .withFallback(ConfigFactory.load());
   }

@@ -302,7 +302,10 @@ class SteeringCallsTest {
             .settings(settings)
             .onStart(this::start)
             .startUnready();
-    until("the management port", () -> run("status"), ran -> ran.exitCode() == 0);
+    until(
+        "the management port",
+        () -> run("status"),
+        ran -> ran.exitCode() == 0 || ran.err().contains("troupe init"));
   }
 
   private void start(ActorSystem<?> system) {
