@@ -17,6 +17,7 @@ import io.troupe.sharding.internal.node.plugins.journal.PluginIds;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -134,22 +135,29 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
    */
   private static void explainRefusedJoin(ExtendedActorSystem system) {
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-    shutdown.addTask(
-        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
-        "troupe-switch",
+    AtomicBoolean hasExplained = new AtomicBoolean();
+    Runnable explain =
         () -> {
           if (shutdown
-              .getShutdownReason()
-              .filter(CoordinatedShutdown.incompatibleConfigurationDetectedReason()::equals)
-              .isPresent()) {
+                  .getShutdownReason()
+                  .filter(CoordinatedShutdown.incompatibleConfigurationDetectedReason()::equals)
+                  .isPresent()
+              && !hasExplained.getAndSet(true)) {
             LoggerFactory.getLogger(Switch.class)
                 .error(
                     "The cluster has refused the configuration of this node, which is switched to"
                         + " Troupe. If its members are not switched, do not force the join. {}",
                     PekkoCounterparts.FIX);
           }
+        };
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+        "troupe-switch",
+        () -> {
+          explain.run();
           return CompletableFuture.completedStage(Done.getInstance());
         });
+    explain.run(); // Pekko Cluster starts first, so that phase may be over
   }
 
   /** A test's stub, such as that of a {@code ClusterShardingSetup}, stays in force. */
