@@ -56,9 +56,10 @@ class NodePortsTest {
   private Config config(String host, String artery, String troupe) {
     return ConfigFactory.parseString(
             """
+            java.io.tmpdir = "%3$s"
             pekko.actor.provider = remote
-            pekko.remote.artery { canonical.hostname = "%s", %s }
-            troupe { node-id = node-1, data-dir = "%s", %s }
+            pekko.remote.artery { canonical.hostname = "%1$s", %2$s }
+            troupe { node-id = node-1, data-dir = "%3$s", %4$s }
             """
                 .formatted(host, artery, directory, troupe))
         .withFallback(ConfigFactory.defaultReference());
