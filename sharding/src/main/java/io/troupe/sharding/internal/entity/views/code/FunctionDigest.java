@@ -130,6 +130,10 @@ public final class FunctionDigest {
     Optional<Call> target = type.isHidden() ? Call.ofLambda(function) : Optional.empty();
     if (target.isPresent()) {
       return call(target.get());
+    } else if (type.isHidden() && files.find(homeOf(type)).isPresent()) {
+      // Only a serializable lambda tells its method. This one may be any lambda of its class.
+      coversApplication = true;
+      return homeOf(type);
     } else if (type.isHidden() || Proxy.isProxyClass(type) || files.find(name).isEmpty()) {
       throw new UnreadableCodeException(type.getName() + " has no class file");
     }
