@@ -114,7 +114,7 @@ public final class AuditKeys implements Extension {
         ofNode = nodeKey(SecretFile.readOrDraw(file.get()));
       } catch (IOException failed) {
         LoggerFactory.getLogger(AuditKeys.class)
-            .warn("{} cannot be written, so this key ends with the node", file.get(), failed);
+            .warn("{} cannot be used, so this key ends with the node", file.get(), failed);
         ofNode = nodeKey(SecretFile.draw());
       }
     }

@@ -42,11 +42,19 @@ public final class SecretFile {
     }
   }
 
-  /** Returns the secret. If {@link #read} finds none, a new one is durable when this returns. */
+  /**
+   * Returns the secret. If the file does not exist, a new secret is durable when this returns.
+   *
+   * @throws IOException if the file exists and gives no secret. It is left as it is
+   */
   public static String readOrDraw(Path file) throws IOException {
-    Optional<String> kept = read(file);
-    if (kept.isPresent()) {
-      return kept.get();
+    if (!Files.notExists(file)) {
+      return read(file)
+          .orElseThrow(() ->
+              new IOException(
+                  file
+                      + " cannot be read, or lacks a secret of 16 to 1024 ASCII characters: put it"
+                      + " back, or delete it to get a new secret"));
     }
     String secret = draw();
     Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
