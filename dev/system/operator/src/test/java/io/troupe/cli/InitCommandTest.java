@@ -2,8 +2,19 @@ package io.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.Codec;
+import io.troupe.actors.RegisterSpec;
+import io.troupe.actors.Troupe;
+import io.troupe.management.TroupeManagement;
+import io.troupe.rig.Jobs;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
+import io.troupe.rig.samples.Accounts;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +52,31 @@ class InitCommandTest {
       node.add("anna", "after a restart");
       assertThat(node.run("init").failed(1))
           .contains("has a store already", "nothing is to be done");
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void init_after_a_restore_begins_only_groups_and_says_so(@TempDir Path directory) {
+    URI target = directory.resolve("backups").toUri();
+    try (Rig old = Rig.of(1).settings(NodeSettings.NO_NETWORK).onStart(Accounts::init).start()) {
+      Accounts.deposit(old.system(), "anna", 1);
+      Jobs.done(ShardingAdmin.get(old.system()).backup(target, true, _ -> {}));
+    }
+    String waits = "troupe { sharding.bootstrap = command, registers.seats.members = [node-1] }";
+    try (Rig fresh = Rig.of(1).settings(NodeSettings.NO_NETWORK + waits).startUnready()) {
+      Troupe.get(fresh.system()).register(RegisterSpec.of("seats", Codec.utf8()));
+      StoreNode store = StoreNode.get(fresh.system());
+      Jobs.done(store.bootstrap().begin(/* isForRestore= */ true));
+      Waiting.get(store.shards().placed());
+      int port =
+          Waiting.get(TroupeManagement.get(fresh.system()).address()).orElseThrow().getPort();
+
+      assertThat(Ran.at("127.0.0.1:" + port, "init").failed(1)).contains("waits for a restore");
+
+      Jobs.done(ShardingAdmin.get(fresh.system()).restore(target, _ -> {}));
+      assertThat(Ran.at("127.0.0.1:" + port, "init").done())
+          .contains("the groups of this node may begin");
     }
   }
 

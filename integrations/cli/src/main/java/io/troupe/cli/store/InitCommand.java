@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
       "Servers wait for this, as do laptops with troupe.sharding.bootstrap = command. Start all"
           + " founding nodes, and run it once, at any node. It is refused if a node has a store.",
       "",
-      "For groups, registers and synods without a store, or on nodes that have joined later, run it"
-          + " at one of their first members.",
+      "For groups, registers and synods without a store, after a restore, or on nodes that have"
+          + " joined later, run it at one of their first members.",
       "",
       "Do not run it in each deployment: it would begin an empty store when the volumes are not"
           + " mounted. After a loss of all disks, use `troupe backup restore SOURCE` in its place.",
@@ -39,9 +39,9 @@ public class InitCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     NodeClient client = connection.client();
     try (Printer out = new Printer(spec)) {
-      boolean hasStore = !client.send(Request.post("/init")).isEmpty();
+      boolean hasBegunStore = !client.send(Request.post("/init")).isEmpty();
       out.done(
-          hasStore
+          hasBegunStore
               ? "the store has begun. Now follow `troupe status`"
               : "the groups of this node may begin. Now follow `troupe group status`");
     }

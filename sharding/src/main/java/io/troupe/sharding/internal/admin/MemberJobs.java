@@ -53,9 +53,11 @@ public final class MemberJobs {
         HealthAnswer::isYes);
   }
 
-  /** Begins the store, and the application's groups. In a store that exists, only those. */
+  /** Begins the store, and the application's groups. In a store that is in use, only those. */
   public CompletionStage<AdminResult<Placement>> init() {
-    if (store.ring().placement().isPresent() && host.awaitsInit()) {
+    if (store.ring().placement().isPresent()
+        && store.shards().restoreGate().problems().isEmpty()
+        && host.awaitsInit()) {
       return run(Order.of("init", "begin empty groups"), _ -> permitGroups());
     }
     return runner.run(

@@ -1,6 +1,7 @@
 package io.troupe.management.internal.routes;
 
 import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Call;
 import io.troupe.management.spi.Json;
@@ -59,13 +60,8 @@ public final class NodeRoutes {
     // As `/troupe/can-stop`, for the node that is named.
     router.get("/troupe/nodes/{node}/can-stop", Access.RESERVATION, call -> canStop(node(call)));
     // Begins a new, empty store on nodes that wait for a command, and lets this node begin the
-    // application's groups. Answers a status. Without a store, the answer is `{}`.
-    router.post(
-        "/troupe/init",
-        call ->
-            store.isAbsent()
-                ? Troupe.get(system).init().thenApply(_ -> Json.ok(Map.of()))
-                : store.admin().init().thenCompose(this::decided));
+    // application's groups. Answers a status, or `{}` if it has begun no store.
+    router.post("/troupe/init", call -> init());
     // Answers a status, once the drain is decided. The node is empty when its `holds` is 0 and it
     // has left `ringVoters`.
     router.post(
@@ -97,6 +93,21 @@ public final class NodeRoutes {
 
   static NodeId node(Call call) {
     return Call.nodeId(call.segment("node"));
+  }
+
+  private CompletionStage<HttpResponse> init() {
+    if (store.isAbsent()) {
+      return Troupe.get(system).init().thenApply(_ -> Json.ok(Map.of()));
+    }
+    boolean isOnlyForGroups =
+        store.admin().health().isPresent() && ReplicaHost.get(system).awaitsInit();
+    return store
+        .admin()
+        .init()
+        .thenCompose(result ->
+            isOnlyForGroups && result instanceof AdminResult.Done
+                ? CompletableFuture.completedStage(Json.ok(Map.of()))
+                : decided(result));
   }
 
   private CompletionStage<HttpResponse> status() {
