@@ -21,8 +21,8 @@ public enum Feature {
   /** A shard refuses what an import or a copy writes for an erased id. */
   UNLESS_ERASED,
 
-  /** Each payload of an export has a checksum. */
-  EXPORT_CHECKSUMS,
+  /** An export has version 7, in which each payload has a checksum. */
+  EXPORT_7,
 
   /** The rows of a view name the digest of their function, and a new digest makes them again. */
   VIEW_DIGESTS,

@@ -57,9 +57,12 @@ public record NodeKind(boolean isServer, String reason) {
         : new NodeKind(true, directory + " is absolute, and not below java.io.tmpdir");
   }
 
+  static boolean hasRemoting(Config config) {
+    return !config.getString("pekko.actor.provider").matches("local|.*[.]LocalActorRefProvider");
+  }
+
   private static Optional<String> arteryKey(Config config) {
-    return config.getString("pekko.actor.provider").matches("local|.*[.]LocalActorRefProvider")
-            || isOfTest(config)
+    return !hasRemoting(config) || isOfTest(config)
         ? Optional.empty()
         : firstSet(
             config, "pekko.remote.artery.bind.hostname", "pekko.remote.artery.canonical.hostname");

@@ -35,9 +35,9 @@ public interface NodeModule {
   /**
    * Returns what the settings leave unprotected, each with its fix, for the one notice at start.
    *
-   * @param isOnNetwork whether other machines can reach this node. If not, it may be a developer's
+   * @param isServer as {@link NodeKind} says
    */
-  default List<String> unprotected(Config config, boolean isOnNetwork) {
+  default List<String> unprotected(Config config, boolean isServer) {
     return List.of();
   }
 

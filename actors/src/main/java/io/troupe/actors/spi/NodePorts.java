@@ -3,8 +3,6 @@ package io.troupe.actors.spi;
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Judges the ports between the nodes. Pure. */
 public final class NodePorts {
@@ -14,28 +12,9 @@ public final class NodePorts {
       "If only trusted programs can reach or read this network, as in a service mesh, set"
           + " troupe.private-network = on instead. See docs/operate/security.md";
 
-  private static final Set<String> LOCAL_PROVIDERS =
-      Set.of("local", "org.apache.pekko.actor.LocalActorRefProvider");
   private static final String ARTERY = "pekko.remote.artery.";
-  private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|\\[?::1]?");
 
   private NodePorts() {}
-
-  /**
-   * Returns whether other machines can reach the ports.
-   *
-   * @param host Artery's; empty without remoting
-   */
-  public static boolean areOnNetwork(Config config, Optional<String> host) {
-    return host.map(it -> boundHost(config, it))
-        .filter(LOOPBACK.asMatchPredicate().negate())
-        .isPresent();
-  }
-
-  private static String boundHost(Config config, String canonical) {
-    String bound = config.getString(ARTERY + "bind.hostname");
-    return bound.isEmpty() ? canonical : bound;
-  }
 
   /** Returns whether the configuration declares that the ports of a server need no TLS. */
   public static boolean isNetworkPrivate(Config config) {
@@ -50,9 +29,7 @@ public final class NodePorts {
    */
   public static void requireProtection(Config config) {
     NodeKind kind = NodeKind.of(config);
-    if (isNetworkPrivate(config)
-        || !kind.isServer()
-        || LOCAL_PROVIDERS.contains(config.getString("pekko.actor.provider"))) {
+    if (isNetworkPrivate(config) || !kind.isServer() || !NodeKind.hasRemoting(config)) {
       return;
     }
     Optional<String> fix = missingProtection(config);

@@ -119,7 +119,6 @@ final class NodeStart {
     onEnd(system, directory::close);
     SecurityNotice.of(
             system.settings().config(),
-            system.address().getHost(),
             settings.modules(),
             settings.fileAccess().problem(directory.path()))
         .ifPresent(LOG::warn);

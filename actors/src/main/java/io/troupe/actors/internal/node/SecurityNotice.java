@@ -1,8 +1,8 @@
 package io.troupe.actors.internal.node;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.NodeKind;
 import io.troupe.actors.spi.NodeModule;
-import io.troupe.actors.spi.NodePorts;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +15,12 @@ final class SecurityNotice {
   /**
    * Returns empty if there is nothing to list.
    *
-   * @param host Artery's; empty without remoting
    * @param fileModes the problem of the data directory, if it has one
    */
-  static Optional<String> of(
-      Config config, Optional<String> host, List<NodeModule> modules, Optional<String> fileModes) {
-    boolean isOnNetwork = NodePorts.areOnNetwork(config, host);
+  static Optional<String> of(Config config, List<NodeModule> modules, Optional<String> fileModes) {
+    boolean isServer = NodeKind.of(config).isServer();
     Set<String> gaps = new LinkedHashSet<>();
-    modules.forEach(module -> gaps.addAll(module.unprotected(config, isOnNetwork)));
+    modules.forEach(module -> gaps.addAll(module.unprotected(config, isServer)));
     fileModes.ifPresent(gaps::add);
     return gaps.isEmpty()
         ? Optional.empty()

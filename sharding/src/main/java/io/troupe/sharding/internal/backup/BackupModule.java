@@ -72,9 +72,9 @@ public final class BackupModule implements NodeModule {
   }
 
   @Override
-  public List<String> unprotected(Config config, boolean isOnNetwork) {
+  public List<String> unprotected(Config config, boolean isServer) {
     Config backup = config.getConfig("troupe.sharding.backup");
-    boolean mayTakeBackups = isOnNetwork || !backup.getString("target").isEmpty();
+    boolean mayTakeBackups = isServer || !backup.getString("target").isEmpty();
     return mayTakeBackups && backup.getString("key-file").isEmpty()
         ? List.of(
             "Whoever can read a backup can read all data. Set troupe.sharding.backup.key-file")

@@ -92,8 +92,8 @@ public final class StoreModule implements NodeModule {
   }
 
   @Override
-  public List<String> unprotected(Config config, boolean isOnNetwork) {
-    return isOnNetwork ? AuditTrail.weakness().stream().toList() : List.of();
+  public List<String> unprotected(Config config, boolean isServer) {
+    return isServer ? AuditTrail.weakness().stream().toList() : List.of();
   }
 
   @Override

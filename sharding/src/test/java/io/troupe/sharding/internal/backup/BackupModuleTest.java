@@ -16,12 +16,12 @@ class BackupModuleTest {
     "'target = backups, key-file = keys', true, 0"
   })
   void the_notice_at_start_names_clear_backups_except_on_a_developers_machine(
-      String settings, boolean isOnNetwork, int gaps) {
+      String settings, boolean isServer, int gaps) {
     Config config =
         ConfigFactory.parseString("troupe.sharding.backup {" + settings + "}")
             .withFallback(ConfigFactory.defaultReference());
 
-    assertThat(new BackupModule().unprotected(config, isOnNetwork))
+    assertThat(new BackupModule().unprotected(config, isServer))
         .hasSize(gaps)
         .allMatch(gap -> gap.endsWith("troupe.sharding.backup.key-file"));
   }

@@ -4,7 +4,6 @@ import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.util.concurrent.CompletionStage;
 import troupe.shaded.protobuf.ByteString;
@@ -49,8 +48,6 @@ public record ClusterShards(Shards known, Replicas replicas, RingClient ring, in
 
   @Override
   public CompletionStage<LoadStatus> load(int shard, Load step) {
-    Shard target = known.all().get(shard);
-    boolean keeps = step.hasBegin() && target.supports(Feature.RETENTION_FOR_PROJECTIONS);
-    return target.load(keeps ? step.toBuilder().setKeepsDeletedEvents(true).build() : step);
+    return known.all().get(shard).load(step);
   }
 }

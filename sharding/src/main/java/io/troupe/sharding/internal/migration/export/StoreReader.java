@@ -76,12 +76,12 @@ public final class StoreReader {
     try (ExportFile file = new ExportFile(path, fileAccess)) {
       job.onStop(file::abandon);
       ErasureWatch erasures = watchErasures();
-      boolean isAtLevel8 = shards().all().getFirst().supports(Feature.KEYS_BY_NAME);
+      boolean isAtLevel8 = shards().all().getFirst().supports(Feature.EXPORT_7);
       ExportWriter writer =
           new ExportWriter(
               file.content(), isAtLevel8 ? ExportWriter.VERSION : ExportWriter.VERSION_OF_LEVEL_7);
 
-      if (shards().all().getFirst().supports(Feature.EXPORT_CHECKSUMS)) {
+      if (isAtLevel8) {
         writer.addChecksums();
       }
       read(

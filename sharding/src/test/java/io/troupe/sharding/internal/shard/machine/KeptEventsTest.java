@@ -8,8 +8,6 @@ import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.projection.Layout;
 import io.troupe.sharding.internal.proto.projection.Position;
-import io.troupe.sharding.internal.proto.restore.Load;
-import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.rows.ExpiringReceipts;
 import io.troupe.sharding.internal.proto.rows.ReadExpiring;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -218,8 +216,6 @@ class KeptEventsTest {
                 line("by-offset", ReadByOffset.newBuilder().setIsForProjection(true).build()),
                 line("cut", ReadCut.newBuilder().setWithKeptEvents(true).build()),
                 line("history", History.newBuilder().setDeletedTo(2).setKeptAfter(0).build()),
-                line("load", Load.newBuilder().setKeepsDeletedEvents(true).build()),
-                line("load-status", LoadStatus.newBuilder().setKeepsDeletedEvents(true).build()),
                 line("expiring", ReadExpiring.newBuilder().setEventKeysUntil(0).build()),
                 line("held", ExpiringReceipts.newBuilder().setHoldsEventKeys(true).build()),
                 line("position", Position.newBuilder().setUsesEventKeys(true).build()),

@@ -9,7 +9,6 @@ import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.restore.Batch;
-import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
@@ -50,7 +49,6 @@ public final class LoadedRecords {
   private final Streams streams;
   private final ShardRows rows;
   private final LeftOutDecisions leftOut;
-  private boolean keepsDeletedEvents;
 
   public LoadedRecords(
       ShardKeys keys,
@@ -75,11 +73,6 @@ public final class LoadedRecords {
     this.purge = purge;
     this.streams = streams;
     this.rows = rows;
-  }
-
-  /** Takes what the beginning of the restore has decided for all replicas and all its attempts. */
-  void follow(LoadStatus status) {
-    keepsDeletedEvents = status.getKeepsDeletedEvents();
   }
 
   /** Stores and counts the records of a batch that come next; none if earlier ones are missing. */
@@ -126,10 +119,10 @@ public final class LoadedRecords {
             .setDeletedTo(Math.max(before.getDeletedTo(), history.getDeletedTo()))
             .setIsCut(isCut)
             .setIsCutRestored(isCut);
-    boolean keeps = keepsDeletedEvents && history.hasKeptAfter();
     long goneTo =
         Math.max(
-            KeptEvents.goneTo(before), keeps ? history.getKeptAfter() : history.getDeletedTo());
+            KeptEvents.goneTo(before),
+            history.hasKeptAfter() ? history.getKeptAfter() : history.getDeletedTo());
     KeptEvents.keepAfter(goneTo, stream);
     if (before.getNumber() == 0) {
       stream.setNumber(counters.nextStream());

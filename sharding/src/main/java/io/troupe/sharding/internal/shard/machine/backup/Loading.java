@@ -58,7 +58,6 @@ public final class Loading {
   public void read() {
     status =
         overlay.get(keys.loadStatus(), LoadStatus.parser()).orElse(LoadStatus.getDefaultInstance());
-    records.follow(status);
     besideLog.read();
   }
 
@@ -130,9 +129,7 @@ public final class Loading {
               .setStage(LoadStatus.Stage.LOADING)
               .setBackup(load.getBackup())
               .setBackupId(load.getBegin())
-              .setIsBesideLog(load.getIsBesideLog())
-              .setKeepsDeletedEvents(load.getKeepsDeletedEvents()));
-      records.follow(status);
+              .setIsBesideLog(load.getIsBesideLog()));
     }
   }
 
