@@ -28,7 +28,9 @@ public enum Feature {
   VIEW_DIGESTS,
 
   /** A node stops the entities that have recovered the ids which another node has imported. */
-  STOPS_AFTER_IMPORTS;
+  STOPS_AFTER_IMPORTS,
+  /** A shard refuses the writes of a migration's former worker, and lets a worker remove an id. */
+  MIGRATION_FENCE;
 
   /** Returns whether a level, such as that of a peer or a message, has this feature. */
   public boolean isIn(int level) {

@@ -37,8 +37,7 @@ class ReplacedPluginsTest {
             "replaces = [-jdbc, nothing]", "but not both",
             "replaces = [jdbc, -jdbc-journal]", "both replaces and leaves jdbc-journal",
             "replaces = jdbc, on-pekko = [Cart]", "need the real plugins",
-            "replaces = jdbc, enabled = off", "it needs the switch",
-            "replaces = [jdbc, pekko.persistence.journal.inmem]", "are of one kind")
+            "replaces = jdbc, enabled = off", "it needs the switch")
         .forEach((keys, error) ->
             assertThatThrownBy(
                     () -> ShopNode.switched(url, data, "troupe.sharding.switch { " + keys + " }"))

@@ -1,5 +1,9 @@
 package io.troupe.sharding.internal.migration;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
@@ -13,11 +17,12 @@ import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.node.plugins.DerivedPlugins;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.journal.AsyncWriteJournal;
@@ -33,7 +38,7 @@ public final class ReplacedPlugins {
   static final String KEY = SwitchSettings.KEY + ".replaces";
   static final String REAL = "troupe-replaced.";
 
-  /** Has the real plugin's id for each kind. */
+  /** Has the real plugins' ids for each kind. */
   private static final String SOURCES = "troupe-replaced-sources";
 
   /** The migration needs few connections, and tells soon of a database that is down. */
@@ -90,10 +95,10 @@ public final class ReplacedPlugins {
    */
   public static Set<String> namedIn(Config config) {
     SwitchSettings settings = SwitchSettings.read(config);
-    Set<String> ids = new TreeSet<>();
+    Set<String> ids = new LinkedHashSet<>();
     for (String name : settings.replaced()) {
       if (FAMILIES.containsKey(name)) {
-        ids.addAll(FAMILIES.get(name).keySet());
+        ids.addAll(new TreeSet<>(FAMILIES.get(name).keySet()));
       } else if (name.matches("[\\w-]+([.][\\w-]+)*")
           && !name.startsWith("troupe.sharding.")
           && config.hasPath(name + ".class")) {
@@ -148,14 +153,19 @@ public final class ReplacedPlugins {
     return next;
   }
 
-  /** Returns the id of the real plugin of a kind, if that may have data. */
-  static Optional<String> sourceOf(Config applied, Kind kind) {
+  /** Returns the ids of the real plugins of a kind that may have data, in the order of the key. */
+  static List<String> sourcesOf(Config applied, Kind kind) {
     String key = SOURCES + "." + kind.name();
-    return applied.hasPath(key) ? Optional.of(applied.getString(key)) : Optional.empty();
+    return applied.hasPath(key) ? applied.getStringList(key) : List.of();
+  }
+
+  /** Returns the first of them, which the actors have used that name no plugin. */
+  static Optional<String> sourceOf(Config applied, Kind kind) {
+    return sourcesOf(applied, kind).stream().findFirst();
   }
 
   private static Map<String, Kind> kindsOf(Config config, ClassLoader loader) {
-    Map<String, Kind> plugins = new TreeMap<>();
+    Map<String, Kind> plugins = new LinkedHashMap<>();
     for (String id : namedIn(config)) {
       plugins.put(
           id,
@@ -186,21 +196,13 @@ public final class ReplacedPlugins {
                 .findFirst());
   }
 
-  private static Map<String, String> sourcesOf(Config config, Map<String, Kind> plugins) {
-    Map<String, String> sources = new HashMap<>();
-    plugins.forEach((id, kind) -> {
-      if (config.hasPath(id + ".class")
-          && !DerivedPlugins.isReplicated(config, id)
-          && OtherPlugins.knowsItsDatabase(config, id)) {
-        String earlier = sources.putIfAbsent(kind.name(), REAL + id);
-        if (earlier != null && kind != Kind.READ_JOURNAL) {
-          throw wrong(
-              "%s and %s are of one kind, and a cluster has one store. Name one of them, put a minus before the other, and bring its data with `troupe copy`"
-                  .formatted(earlier.substring(REAL.length()), id));
-        }
-      }
-    });
-    return sources;
+  private static Map<String, List<String>> sourcesOf(Config config, Map<String, Kind> plugins) {
+    return plugins.entrySet().stream()
+        .filter(it -> config.hasPath(it.getKey() + ".class"))
+        .filter(it -> !DerivedPlugins.isReplicated(config, it.getKey()))
+        .filter(it -> OtherPlugins.knowsItsDatabase(config, it.getKey()))
+        .collect(
+            groupingBy(it -> it.getValue().name(), mapping(it -> REAL + it.getKey(), toList())));
   }
 
   /**

@@ -20,6 +20,9 @@ final class Sealing {
           "the store takes no writes, as its migration is rolled back: see `troupe migrate"
               + " status`");
 
+  static final Reply OF_FORMER_WORKER =
+      Replies.refused(Refused.Reason.NOT_NEXT, "another worker has taken the migration over");
+
   private final ShardKeys keys;
   private final Overlay overlay;
   private Seal newest = Seal.getDefaultInstance();
@@ -40,6 +43,11 @@ final class Sealing {
       overlay.put(keys.seal(), seal);
     }
     return Replies.DONE;
+  }
+
+  /** Returns whether a later worker of a migration has sent a seal (I93). */
+  boolean isOfFormerWorker(Command command) {
+    return command.getWorker() != 0 && command.getWorker() < newest.getNumber();
   }
 
   /** A request, or a command in pieces, is judged when its content is carried out. */

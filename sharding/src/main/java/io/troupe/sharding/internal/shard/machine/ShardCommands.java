@@ -62,6 +62,8 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
       return parts.loading.refusal();
     } else if (parts.sealing.refuses(command)) {
       return Sealing.REFUSAL;
+    } else if (parts.sealing.isOfFormerWorker(command)) {
+      return Sealing.OF_FORMER_WORKER;
     }
     return command.getUnlessErased()
         ? parts.erasedIds.withoutErased(command).map(it -> dispatch(it, index)).orElse(ERASED)

@@ -43,11 +43,12 @@ public record ErasedIds(
   public Reply erase(Erase command) {
     String id = command.getPersistenceId();
     boolean hadDeliveries = command.getDeliveriesFirst() && rows.eraseSomeDeliveries(id);
-    return hadDeliveries && rows.hasDeliveries(id) ? wasErased(id) : erase(id, hadDeliveries);
+    return hadDeliveries && rows.hasDeliveries(id) ? wasErased(id) : erase(command, hadDeliveries);
   }
 
   /** Unfinished uploads are dropped, as they may have anything; their senders begin again. */
-  private Reply erase(String id, boolean hadDeliveries) {
+  private Reply erase(Erase command, boolean hadDeliveries) {
+    String id = command.getPersistenceId();
     StreamRecord stream = events.stream(id);
     boolean hadSnapshots = snapshots.erase(id);
     boolean hadState = states.erase(id);
@@ -71,8 +72,10 @@ public record ErasedIds(
       overlay.delete(keys.name(stream.getNumber()));
       erasedEvents.add(stream.getNumber(), EntityTypes.of(id));
     }
-    events.noteErased(id, stream.getNumber());
-    uploads.dropAll();
+    if (!command.getIsOfCopy()) {
+      events.noteErased(id, stream.getNumber());
+      uploads.dropAll();
+    }
     return wasErased(id);
   }
 
