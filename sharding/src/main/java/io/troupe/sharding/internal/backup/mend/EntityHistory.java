@@ -101,7 +101,7 @@ public final class EntityHistory {
   }
 
   public CompletionStage<Recovered> present() {
-    if (stored.newest() == 0 && !stored.status().getState().hasState()) {
+    if (stored.highest() == 0 && !stored.status().getState().hasState()) {
       throw new Refusal("no event and no durable state is stored under this id");
     }
     requireShort(stored.newestSnapshot(), stored.newest());

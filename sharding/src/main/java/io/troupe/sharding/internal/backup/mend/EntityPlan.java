@@ -82,6 +82,9 @@ final class EntityPlan {
     boolean isEmpty = stored.newest() == 0 && status.getState().getRevision() == 0;
     if (status.getWasErased() && (isEmpty || backup != null)) {
       throw new Refusal("it was erased, and no mend brings erased data back");
+    } else if (isEmpty && stored.highest() > 0) {
+      throw new Refusal(
+          "a copy has brought it without events, and it has written none to take back");
     } else if (isEmpty) {
       throw new Refusal(
           "no event and no durable state is stored under TYPE|ID: check the type and the id. An"
@@ -205,8 +208,10 @@ final class EntityPlan {
   }
 
   private CompletionStage<Outcome> fromBackup(Snapshot present) {
-    SavedEntity saved = inBackup(SavedEntity::highest);
-    return rewind(present, new Rewind(saved.highest(), Optional.of(saved)));
+    SavedEntity saved = inBackup(it -> Math.max(it.highest(), it.snapshotNumber()));
+    // The snapshot of a copied id may be beyond its last event.
+    long to = Math.max(saved.highest(), Math.min(saved.snapshotNumber(), stored.newest()));
+    return rewind(present, new Rewind(to, Optional.of(saved)));
   }
 
   /**

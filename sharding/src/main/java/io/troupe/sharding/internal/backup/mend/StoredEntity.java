@@ -91,13 +91,18 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
     return status.getNewest();
   }
 
+  /** Returns the highest sequence number, which a copy may have put beyond the newest event. */
+  long highest() {
+    return Math.max(newest(), status.getSkippedTo());
+  }
+
   /**
    * A busy entity may have gone on, and deleted its older snapshots. The version stays outdated.
    */
   private CompletionStage<StoredEntity> withNewestSnapshot() {
     return snapshot(Long.MAX_VALUE, Long.MAX_VALUE)
         .thenCompose(top ->
-            top.getSequenceNr() <= newest()
+            top.getSequenceNr() <= highest()
                 ? completedStage(new StoredEntity(shard, id, status, top))
                 : shard
                     .newest(id, 0)

@@ -124,7 +124,7 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
 
   /** Returns the state that the entity recovers without a mend. */
   CompletionStage<State> present() {
-    return stored.newest() > 0
+    return stored.highest() > 0
         ? of(stored.newestSnapshot(), stored.newest())
         : of(stored.status().getState());
   }

@@ -160,11 +160,13 @@ public final class ExportReader {
   }
 
   private History beginHistory(JsonFields fields) {
-    long highest = fields.number("highest", 1, MAX_NUMBER);
+    boolean skips = fields.has("skippedTo");
+    long highest = fields.number("highest", skips ? 0 : 1, MAX_NUMBER);
     History.Builder bounds =
         History.newBuilder()
             .setPersistenceId(id(fields))
             .setHighest(highest)
+            .setSkippedTo(skips ? fields.number("skippedTo", highest + 1, MAX_NUMBER) : 0)
             .setDeletedTo(fields.has("deletedTo") ? fields.number("deletedTo", 0, highest) : 0);
     if (fields.has("keptAfter")) {
       if (bounds.getDeletedTo() == 0) {

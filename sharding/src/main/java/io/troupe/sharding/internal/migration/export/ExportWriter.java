@@ -86,7 +86,8 @@ final class ExportWriter {
       if (history.hasKeptAfter()) {
         line.number("keptAfter", history.getKeptAfter());
       }
-      write(line.number("highest", history.getHighest()));
+      line.number("highest", history.getHighest());
+      write(history.getSkippedTo() > 0 ? line.number("skippedTo", history.getSkippedTo()) : line);
     }
     for (EventRecord event : history.getEventsList()) {
       write(lineOf(id, event));

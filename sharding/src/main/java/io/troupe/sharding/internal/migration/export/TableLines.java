@@ -160,7 +160,9 @@ final class TableLines {
         new Place(
             entity.id(),
             "state",
-            entity.hasHistory() ? entity.highest() : entity.state().getRevision());
+            entity.hasHistory()
+                ? Math.max(entity.highest(), entity.snapshotNumber())
+                : entity.state().getRevision());
     JsonLine line = begin(entity.id(), place.sequenceNr());
     if (recovery.isPresent()) {
       withValue(line, place, () -> recovery.get().join().state());

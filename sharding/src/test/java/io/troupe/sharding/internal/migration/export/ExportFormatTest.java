@@ -83,6 +83,15 @@ class ExportFormatTest {
     requireRefusal(file.replace("\"deletedTo\":2,", "").getBytes(UTF_8), "needs a deletedTo");
   }
 
+  @Test
+  void skips_are_read_and_written_in_version_7_and_wrong_bounds_are_named() throws IOException {
+    String file = Files.readString(GOLDEN.resolveSibling("export-7-skips.jsonl"));
+
+    assertThat(write(read(file.getBytes(UTF_8)), ExportWriter.VERSION)).isEqualTo(file);
+    requireRefusal(file.replace("To\":10", "To\":1").getBytes(UTF_8), "from 2 to");
+    requireRefusal(file.replace(",\"skippedTo\":40", "").getBytes(UTF_8), "from 1 to");
+  }
+
   static Stream<String> sameFiles() throws IOException {
     String golden = Files.readString(GOLDEN);
     return Stream.of(

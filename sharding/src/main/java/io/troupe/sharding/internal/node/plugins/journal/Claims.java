@@ -32,26 +32,44 @@ final class Claims {
     /** Returns the sequence number of the newest event at that time. */
     long newest();
 
+    /** Returns the number up to which a copy has left numbers out after that event, or 0. */
+    long skippedTo();
+
+    /** Returns the sequence number that the actor's next event follows. */
+    default long highest() {
+      return Math.max(newest(), skippedTo());
+    }
+
     /** Returns true only if it had no snapshot then. */
     default boolean hasNoSnapshot() {
       return false;
     }
 
-    /** Returns whether the id was mended, and takes no write before {@link Claims#newest}. */
+    /** Returns whether the id was mended, and takes no write before {@link Claims#highest}. */
     default boolean isFenced() {
       return false;
     }
   }
 
-  private record ByClaim(long claim, long newest, boolean isFenced) implements Taken {}
+  private record ByClaim(long claim, long newest, long skippedTo, boolean isFenced)
+      implements Taken {
+    ByClaim(long claim, Reply end, boolean isFenced) {
+      this(claim, Results.newest(end), end.getDone().getSkippedTo(), isFenced);
+    }
+  }
 
   /**
    * The claim of an entity's type.
    *
    * @param endedWrites the id's counter before the read
    */
-  private record ByType(HostTerm entity, long newest, boolean hasNoSnapshot, int endedWrites)
-      implements Taken {}
+  private record ByType(
+      HostTerm entity, long newest, long skippedTo, boolean hasNoSnapshot, int endedWrites)
+      implements Taken {
+    ByType(HostTerm entity, Reply end, boolean hasNoSnapshot, int endedWrites) {
+      this(entity, Results.newest(end), end.getDone().getSkippedTo(), hasNoSnapshot, endedWrites);
+    }
+  }
 
   /**
    * A claim that leaves the id with its entity, which may write and delete meanwhile.
@@ -59,7 +77,12 @@ final class Claims {
    * @param deletedTo the last event that was deleted at the time of the claim
    * @param endedWrites the id's counter before the claim
    */
-  record Guest(long newest, long deletedTo, boolean isFenced, int endedWrites) implements Taken {}
+  record Guest(long newest, long skippedTo, long deletedTo, boolean isFenced, int endedWrites)
+      implements Taken {
+    Guest(Reply end, long deletedTo, boolean isFenced, int endedWrites) {
+      this(Results.newest(end), end.getDone().getSkippedTo(), deletedTo, isFenced, endedWrites);
+    }
+  }
 
   private final Plugins plugins;
   private final Pending pending;
@@ -133,11 +156,7 @@ final class Claims {
             reply.hasRefused() || reply.getDone().getNeedsClaim()
                 ? claim(shard, id, actor, isAbandoned)
                 : CompletableFuture.completedStage(
-                    new ByType(
-                        host,
-                        reply.getDone().getNewest(),
-                        reply.getDone().getHasNoSnapshot(),
-                        ended)));
+                    new ByType(host, reply, reply.getDone().getHasNoSnapshot(), ended)));
   }
 
   private CompletionStage<Taken> claim(
@@ -161,11 +180,10 @@ final class Claims {
     return shard
         .write(Command.newBuilder().setClaim(claim).build())
         .thenApply(reply -> {
-          long newest = Results.newest(reply);
           boolean isFenced = reply.getDone().getIsFenced();
           return reply.getDone().getIsGuest()
-              ? new Guest(newest, reply.getDone().getDeletedTo(), isFenced, ended)
-              : new ByClaim(number, newest, isFenced);
+              ? new Guest(reply, reply.getDone().getDeletedTo(), isFenced, ended)
+              : new ByClaim(number, reply, isFenced);
         });
   }
 
@@ -183,33 +201,31 @@ final class Claims {
           plugins
               .shardOf(id)
               .thenCompose(shard -> shard.newest(id, own.claim()))
-              .thenApply(reply -> new ByClaim(own.claim(), Results.newest(reply), own.isFenced()));
+              .thenApply(reply -> new ByClaim(own.claim(), reply, own.isFenced()));
       case Guest guest when guest.endedWrites() == ended -> CompletableFuture.completedStage(taken);
       case Guest guest ->
           plugins
               .shardOf(id)
               .thenCompose(shard -> shard.newest(id, 0))
-              .thenApply(reply ->
-                  new Guest(Results.newest(reply), guest.deletedTo(), guest.isFenced(), ended));
+              .thenApply(reply -> new Guest(reply, guest.deletedTo(), guest.isFenced(), ended));
       case ByType byType when byType.newest() == snapshotNr && byType.endedWrites() == ended ->
           CompletableFuture.completedStage(taken);
       case ByType byType ->
           plugins
               .shardOf(id)
               .thenCompose(shard -> types.newest(shard, id, byType.entity().term()))
-              .thenApply(reply -> new ByType(byType.entity(), Results.newest(reply), false, ended));
+              .thenApply(reply -> new ByType(byType.entity(), reply, false, ended));
     };
   }
 
   /**
-   * Returns the sequence number of the newest event to an actor that has a snapshot with this
-   * number. If that is beyond it, the actor's first event will leave numbers out, which the shard
-   * allows only after a claim of the id itself. Call it when the earlier writes of the id have
-   * ended.
+   * Returns the highest sequence number to an actor that has a snapshot with this number. If that
+   * is beyond it, the actor's first event will leave numbers out, which the shard allows only after
+   * a claim of the id itself. Call it when the earlier writes of the id have ended.
    */
-  CompletionStage<Long> newest(
+  CompletionStage<Long> highest(
       String id, Taken taken, long snapshotNr, BooleanSupplier isAbandoned) {
-    if (!(taken instanceof ByType byType) || snapshotNr <= taken.newest()) {
+    if (!(taken instanceof ByType byType) || snapshotNr <= taken.highest()) {
       return liftFence(id, taken);
     }
     Claimant entity = new Claimant(Optional.of(byType.entity()), id, false);
@@ -218,17 +234,17 @@ final class Claims {
             id,
             () -> plugins.shardOf(id).thenCompose(shard -> claim(shard, id, entity, isAbandoned)))
         .thenApply(claimed -> {
-          if (claimed.newest() != taken.newest()) {
+          if (claimed.newest() != taken.newest() || claimed.highest() != taken.highest()) {
             throw new JournalException.NotContiguous(
                 id + ": another actor with this persistence id has written meanwhile");
           }
-          return claimed.newest();
+          return claimed.highest();
         });
   }
 
   private CompletionStage<Long> liftFence(String id, Taken taken) {
     if (!(taken instanceof ByClaim own && own.isFenced())) {
-      return CompletableFuture.completedStage(taken.newest());
+      return CompletableFuture.completedStage(taken.highest());
     }
     Claim.Builder lift =
         Claim.newBuilder()
@@ -236,6 +252,6 @@ final class Claims {
             .setClaim(own.claim())
             .setRun(plugins.run().id())
             .setLiftsFence(true);
-    return plugins.write(id, Command.newBuilder().setClaim(lift)).thenApply(done -> own.newest());
+    return plugins.write(id, Command.newBuilder().setClaim(lift)).thenApply(done -> own.highest());
   }
 }

@@ -195,7 +195,7 @@ public final class EventStorage {
               appends.forgetRejected(id);
             }
             return claims
-                .newest(id, it, snapshotNr, isAbandoned)
+                .highest(id, it, snapshotNr, isAbandoned)
                 .thenApply(number -> new Highest(number, it));
           });
         });
@@ -242,8 +242,8 @@ public final class EventStorage {
       Highest highest,
       Consumer<PersistentRepr> send,
       GuardedReplay replay) {
-    long to = Math.min(request.to(), highest.number());
-    boolean endsWithEvent = to == highest.number();
+    long to = Math.min(request.to(), highest.taken().newest());
+    boolean endsWithEvent = to == highest.taken().newest();
     long run = highest.taken() instanceof Claims.Guest ? 0 : plugins.run().id();
     EventReplay events =
         new EventReplay(

@@ -107,15 +107,16 @@ public final class LoadedRecords {
   }
 
   private void load(History history, boolean keepsCuts) {
-    if (history.getHighest() == 0) {
-      return;
-    }
     String id = history.getPersistenceId();
     StreamRecord before = streams.get(id);
+    if (history.getHighest() == 0 && history.getSkippedTo() == before.getSkippedTo()) {
+      return;
+    }
     boolean isCut = keepsCuts && history.getIsCut();
     StreamRecord.Builder stream =
         before.toBuilder()
             .setNewest(Math.max(before.getNewest(), history.getHighest()))
+            .setSkippedTo(history.getSkippedTo())
             .setDeletedTo(Math.max(before.getDeletedTo(), history.getDeletedTo()))
             .setIsCut(isCut)
             .setIsCutRestored(isCut);
@@ -148,7 +149,7 @@ public final class LoadedRecords {
         stream.setWriter(record.getWriter());
       }
     }
-    StreamRecord after = stream.build();
+    StreamRecord after = Events.withoutPassedSkip(stream);
     digest.add(after);
     streams.put(id, after);
     events.kept().add(after);

@@ -77,6 +77,9 @@ final class RecordPage {
   private boolean addHistories(CutCursor from) {
     StreamGroup group = state.streams(from);
     for (StreamGroup.Member stream : group.from(from.getStream())) {
+      if (stream.newest() == 0 && stream.skippedTo() == 0) {
+        continue; // a copy has taken its skip back, which only an increment must tell
+      }
       long first = stream.number() == from.getStream() ? from.getNumber() : 0;
       Optional<Long> rest = isFull() ? Optional.of(first) : addHistory(stream, first);
       if (rest.isPresent()) {
@@ -179,6 +182,7 @@ final class RecordPage {
         History.newBuilder()
             .setPersistenceId(stream.id())
             .setHighest(stream.newest())
+            .setSkippedTo(stream.skippedTo())
             .setDeletedTo(stream.deletedTo())
             .setIsCut(stream.isCut());
     if (leftOutTo(stream) < stream.deletedTo()) {

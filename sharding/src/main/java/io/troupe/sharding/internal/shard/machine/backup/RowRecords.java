@@ -19,10 +19,13 @@ public final class RowRecords {
     return record.hasReceipt() || record.hasDelivery() || record.hasEndedDeliveries();
   }
 
-  /** Returns whether a node of level 7 would derive other keys from a record, or drop events. */
+  /**
+   * Returns whether a node of level 7 would derive other keys from a record, or drop a part of it.
+   */
   public static boolean needsLevel8(BackupRecord record) {
     return Seeds.ruleOf(record.getDelivery().getSeed()) == Seeds.Rule.NAMED
-        || record.getHistory().hasKeptAfter();
+        || record.getHistory().hasKeptAfter()
+        || record.getHistory().getSkippedTo() > 0;
   }
 
   /** Returns whether a shard can store a record. Any record that is not of rows passes. */

@@ -30,12 +30,20 @@ final class StreamGroup {
   private static final int STREAM_BYTES = 150;
 
   /** The part of a {@link StreamRecord} that a backup needs. See {@link KeptEvents#goneTo}. */
-  record Member(String id, long number, long newest, long deletedTo, long goneTo, boolean isCut) {
+  record Member(
+      String id,
+      long number,
+      long newest,
+      long skippedTo,
+      long deletedTo,
+      long goneTo,
+      boolean isCut) {
     static Member of(String id, StreamRecord stream) {
       return new Member(
           id,
           stream.getNumber(),
           stream.getNewest(),
+          stream.getSkippedTo(),
           stream.getDeletedTo(),
           KeptEvents.goneTo(stream),
           stream.getIsCut());

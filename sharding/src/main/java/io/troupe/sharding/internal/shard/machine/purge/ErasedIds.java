@@ -156,7 +156,7 @@ public record ErasedIds(
   /** An actor that has only recovered since the erasure is no reason to bring the old data back. */
   private boolean isEmptyAfterErasure(String id) {
     return events.erasedNumber(id).isPresent()
-        && events.stream(id).getNewest() == 0
+        && Events.highest(events.stream(id)) == 0
         && overlay.get(keys.state(id)).isEmpty();
   }
 

@@ -32,11 +32,12 @@ public final class CopiedStreams {
       int count = append.getEventsCount();
       newest.put(id, count == 0 ? append.getAfter() : append.getEvents(count - 1).getSequenceNr());
     }
-    copy.getPartsList().forEach(part -> store(part.getAppend(), copy.getSource(), events));
+    copy.getPartsList().forEach(part -> store(part, copy.getSource(), events));
     return Replies.DONE;
   }
 
-  private static void store(Append append, long source, Events events) {
+  private static void store(CopiedEvents part, long source, Events events) {
+    Append append = part.getAppend();
     String id = append.getPersistenceId();
     StreamRecord stream = events.stream(id);
     long copiedFrom = isFrom(stream, source) ? source : 0;
@@ -45,6 +46,9 @@ public final class CopiedStreams {
     }
     if (append.getEventsCount() > 0) {
       events.store(append, events.stream(id), copiedFrom);
+    }
+    if (part.hasSkippedTo()) {
+      events.setSkip(id, part.getSkippedTo(), source);
     }
   }
 

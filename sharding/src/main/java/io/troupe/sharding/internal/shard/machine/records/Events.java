@@ -83,9 +83,24 @@ public final class Events {
     hasErasedIds = overlay.firstKey(keys.erasedIds(), keys.erasedIds()).isPresent();
   }
 
-  /** Returns what is known of a persistence id; number 0 if it never had an event. */
+  /** Returns what is known of a persistence id; number 0 if it has used no sequence number. */
   public StreamRecord stream(String persistenceId) {
     return streams.get(persistenceId);
+  }
+
+  /** Returns the highest sequence number that a stream has used, with or without an event. */
+  public static long highest(StreamRecord stream) {
+    return Math.max(stream.getNewest(), stream.getSkippedTo());
+  }
+
+  /** Returns the two numbers that a recovery needs. */
+  static Done.Builder endOf(StreamRecord stream) {
+    return Done.newBuilder().setNewest(stream.getNewest()).setSkippedTo(stream.getSkippedTo());
+  }
+
+  /** Ends the skip of a stream whose events have reached it. */
+  public static StreamRecord withoutPassedSkip(StreamRecord.Builder stream) {
+    return (stream.getSkippedTo() > stream.getNewest() ? stream : stream.clearSkippedTo()).build();
   }
 
   public KeptEvents kept() {
@@ -166,9 +181,8 @@ public final class Events {
 
   private static Reply admitted(StreamRecord stream) {
     Done.Builder done =
-        Done.newBuilder()
+        endOf(stream)
             .setIsGuest(true)
-            .setNewest(stream.getNewest())
             .setDeletedTo(stream.getDeletedTo())
             .setIsFenced(stream.getWasMended());
     return Reply.newBuilder().setDone(done).build();
@@ -214,9 +228,7 @@ public final class Events {
   }
 
   private static Reply claimed(StreamRecord stream) {
-    return Reply.newBuilder()
-        .setDone(Done.newBuilder().setNewest(stream.getNewest()).setIsFenced(stream.getIsFenced()))
-        .build();
+    return Reply.newBuilder().setDone(endOf(stream).setIsFenced(stream.getIsFenced())).build();
   }
 
   /** Takes an id from its actor, for a mend with this random number. */
@@ -311,7 +323,7 @@ public final class Events {
 
   public Reply append(Append append, RowWriter rows) {
     String id = append.getPersistenceId();
-    if (append.getActor() != 0 && append.getAfter() >= stream(id).getNewest()) {
+    if (append.getActor() != 0 && append.getAfter() >= highest(stream(id))) {
       takeOverIfGuest(id, append.getActor(), append.getRun());
     }
     StreamRecord stream = stream(id);
@@ -396,14 +408,16 @@ public final class Events {
               + " is stored already, by writer "
               + stream.getWriter()
               + ": another actor with this persistence id was faster";
+    } else if (append.getAfter() < stream.getSkippedTo()) {
+      why = "a copy has brought the numbers up to " + stream.getSkippedTo() + " since the recovery";
     } else if (stream.getIsFenced()
         || (stream.getIsClaimed() && stream.getClaimedBy() != append.getRun())) {
       why = stream.getWasMended() ? "the entity was mended, or " + TAKEN_OVER : TAKEN_OVER;
     } else if (isTakenWithType(append.getPersistenceId(), append.getRun(), stream)
         || Guests.isReplaced(stream, append.getActor(), append.getRun())) {
       why = TAKEN_OVER;
-    } else if ((isSameWriter || !stream.getIsClaimed()) && append.getAfter() > stream.getNewest()) {
-      why = "the events from " + (stream.getNewest() + 1) + " on were not written";
+    } else if ((isSameWriter || !stream.getIsClaimed()) && append.getAfter() > highest(stream)) {
+      why = "the events from " + (highest(stream) + 1) + " on were not written";
     } else if (append.getNeedsClaim() && isErased(append.getPersistenceId())) {
       why = "this persistence id was erased";
     } else {
@@ -530,6 +544,20 @@ public final class Events {
     recent.addId(counters.nextOffset(0));
   }
 
+  /** Replaces the number up to which a stream's next event leaves numbers out. */
+  void setSkip(String id, long to, long source) {
+    StreamRecord stream = stream(id);
+    if (Math.max(to, stream.getNewest()) == highest(stream)) {
+      return;
+    }
+    StreamRecord.Builder next = numbered(id, stream).setSkippedTo(to).clearGuests();
+    if (stream.getNumber() == 0) {
+      next.setCopiedFrom(source);
+      recent.addId(counters.nextOffset(0));
+    }
+    put(id, next);
+  }
+
   /** Begins a change of a stream, which gets its number with the first one. */
   private StreamRecord.Builder numbered(String id, StreamRecord stream) {
     StreamRecord.Builder next = changing(id, stream);
@@ -549,7 +577,7 @@ public final class Events {
   }
 
   private void put(String persistenceId, StreamRecord.Builder stream) {
-    StreamRecord record = stream.build();
+    StreamRecord record = withoutPassedSkip(stream);
     digest.add(record);
     streams.put(persistenceId, record);
   }

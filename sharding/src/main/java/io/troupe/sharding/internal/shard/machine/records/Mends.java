@@ -44,6 +44,7 @@ public record Mends(
     return MendStatus.newBuilder()
         .setVersion(version(id, state, last))
         .setNewest(stream.getNewest())
+        .setSkippedTo(stream.getSkippedTo())
         .setDeletedTo(stream.getDeletedTo())
         .setWasErased(events.erasedNumber(id).isPresent())
         .setState(state)

@@ -127,8 +127,7 @@ public final class ShardReader {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
     }
     Done.Builder done =
-        Done.newBuilder()
-            .setNewest(stream.getNewest())
+        Events.endOf(stream)
             .setNeedsClaim(isByType && (stream.getGuestsCount() > 0 || stream.getIsCutUnseen()))
             .setHasNoSnapshot(isByType && !streams.mayHaveSnapshotFrom(id, 0));
     if (query.getIsForCopy()) {

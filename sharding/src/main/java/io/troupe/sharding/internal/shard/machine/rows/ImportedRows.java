@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.proto.rows.ImportedKey;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
+import io.troupe.sharding.internal.shard.machine.records.Events;
 import io.troupe.sharding.internal.shard.machine.records.Streams;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
@@ -55,7 +56,7 @@ record ImportedRows(
   }
 
   private boolean hasData(String id) {
-    return streams.get(id).getNewest() > 0 || overlay.get(keys.state(id)).isPresent();
+    return Events.highest(streams.get(id)) > 0 || overlay.get(keys.state(id)).isPresent();
   }
 
   private void hold(String id, Delivery delivery, long clock) {

@@ -99,6 +99,9 @@ public final class Digest {
     if (stream.hasKeptAfter()) {
       add(stream.getKeptAfter());
     }
+    if (stream.getSkippedTo() > 0) {
+      add(stream.getSkippedTo());
+    }
   }
 
   private void add(long number) {
