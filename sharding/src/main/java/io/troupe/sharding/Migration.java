@@ -95,7 +95,7 @@ public record Migration(
   /** Returns whether the last verification has compared entities, and has found no difference. */
   public boolean isVerified() {
     return verification
-        .filter(it -> it.same() > 0 && it.different() + it.failed() == 0)
+        .filter(it -> it.same() > 0 && it.different() + it.failed() + it.behind() == 0)
         .isPresent();
   }
 }

@@ -230,7 +230,9 @@ public final class OperatorJobs {
         progress,
         (job, shards) -> {
           requireOpen();
-          return new RehearsalRun(system, plan, job, /* sourceFollows= */ false).run();
+          return new RehearsalRun(
+                  system, plan, job, /* sourceFollows= */ false, /* copiesBytes= */ false)
+              .run();
         });
   }
 

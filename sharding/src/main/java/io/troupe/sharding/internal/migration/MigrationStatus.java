@@ -84,7 +84,10 @@ public final class MigrationStatus {
 
   static boolean isVerified(MigrationRecord record) {
     return record.getVerification().getSame() > 0
-        && record.getVerification().getDifferent() + record.getVerification().getFailed() == 0;
+        && record.getVerification().getDifferent()
+                + record.getVerification().getFailed()
+                + record.getVerification().getBehind()
+            == 0;
   }
 
   private static String nextAfter(MigrationRecord record) {

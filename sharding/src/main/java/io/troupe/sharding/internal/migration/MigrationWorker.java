@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.base.Backoff;
 import io.troupe.sharding.internal.migration.ForwardCopy.Depth;
 import io.troupe.sharding.internal.migration.copy.Copies;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.JobKind;
@@ -237,8 +238,14 @@ final class MigrationWorker implements Runnable {
     }
     CopySource plugins = database().plugins();
     Job comparing = jobOf(record.reporter());
+    Tables tables = database().tables();
+    boolean copiesBytes =
+        plugins.journal().isPresent() == tables.events(Tables.Use.READING).isPresent()
+            && plugins.snapshotStore().isPresent()
+                == tables.snapshots(Tables.Use.READING).isPresent()
+            && plugins.stateStore().isPresent() == tables.states(Tables.Use.READING).isPresent();
     FutureTask<MigrationVerification> comparison =
-        new FutureTask<>(() -> verifier.run(plugins, comparing, isCutOver));
+        new FutureTask<>(() -> verifier.run(plugins, comparing, isCutOver, copiesBytes));
     Blocking.newThread(comparison).start();
     try {
       while (isStillAsked(record.read().getRequest())) {

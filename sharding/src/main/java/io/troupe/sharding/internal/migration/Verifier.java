@@ -4,6 +4,7 @@ import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import io.troupe.sharding.internal.migration.rehearsal.RehearsalPlan;
 import io.troupe.sharding.internal.migration.rehearsal.RehearsalRun;
 import io.troupe.sharding.internal.node.job.Job;
@@ -12,7 +13,7 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -27,18 +28,22 @@ import org.apache.pekko.actor.typed.Behavior;
 record Verifier(ActorSystem<?> system) {
   private static final int MAX_FINDINGS = 100;
 
-  /** Blocks, perhaps for hours. */
-  MigrationVerification run(CopySource database, Job job, boolean databaseFollows)
+  /**
+   * Blocks, perhaps for hours.
+   *
+   * @param copiesBytes whether the rounds have compared the stored bytes of each id
+   */
+  MigrationVerification run(
+      CopySource database, Job job, boolean databaseFollows, boolean copiesBytes)
       throws IOException {
-    Set<String> registered =
-        Set.copyOf(Regions.ifStarted(system).map(Regions::typeNames).orElse(Set.of()));
+    var types = types();
     RehearsalRun run =
-        new RehearsalRun(system, RehearsalPlan.ofAll(database, behaviors()), job, databaseFollows);
+        new RehearsalRun(
+            system, RehearsalPlan.ofAll(database, types), job, databaseFollows, copiesBytes);
     MigrationVerification.Builder found = verificationOf(run.run());
     SortedMap<String, Long> unknown = new TreeMap<>(run.sameWithoutBehavior());
-    unknown.keySet().removeAll(registered);
     found.addAllUnknownTypes(unknown.keySet());
-    if (registered.isEmpty()) {
+    if (types.isEmpty()) {
       unknown.forEach((type, count) -> countAsFailed(type, count, found));
     } else if (!unknown.isEmpty()) {
       found.addWarnings(
@@ -63,25 +68,24 @@ record Verifier(ActorSystem<?> system) {
     }
   }
 
-  /** Returns whether the node has got a behavior that a verification has lacked. */
+  /** Returns whether the node has got an entity type that a verification has lacked. */
   boolean isOutdated(MigrationVerification found) {
     return found.getUnknownTypesCount() > 0
-        && !Collections.disjoint(found.getUnknownTypesList(), behaviors().keySet());
+        && !Collections.disjoint(found.getUnknownTypesList(), types().keySet());
   }
 
-  private Map<String, Function<String, Behavior<?>>> behaviors() {
-    Map<String, Function<String, Behavior<?>>> behaviors = new HashMap<>();
+  /** Returns the entity types, with their behaviors if a trial can recover those. */
+  private Map<String, Optional<Function<String, Behavior<?>>>> types() {
+    Map<String, Optional<Function<String, Behavior<?>>>> types = new HashMap<>();
+    boolean fits = StoreContract.DURABLE_EFFECTS.fits(system.classicSystem());
     Regions.ifStarted(system)
-        .filter(any -> StoreContract.DURABLE_EFFECTS.fits(system.classicSystem()))
         .ifPresent(regions ->
-            regions
-                .typeNames()
-                .forEach(
-                    type -> regions.behaviorsOf(type).ifPresent(it -> behaviors.put(type, it))));
-    return behaviors;
+            regions.typeNames().stream()
+                .filter(type -> !type.startsWith(DaemonProcess.typeOf("")))
+                .forEach(type -> types.put(type, regions.behaviorsOf(type).filter(_ -> fits))));
+    return types;
   }
 
-  /** An id that is behind is written to just now, and so is no finding. */
   private static MigrationVerification.Builder verificationOf(Rehearsal.Result result) {
     MigrationVerification.Builder found =
         MigrationVerification.newBuilder()
@@ -90,11 +94,7 @@ record Verifier(ActorSystem<?> system) {
             .setBehind(result.behind())
             .setFailed(result.failed())
             .addAllWarnings(result.warnings().stream().map(OldDatabase::withUsersIds).toList());
-    result.findings().entrySet().stream()
-        .filter(finding -> !RehearsalRun.saysBehind(finding.getValue()))
-        .limit(MAX_FINDINGS)
-        .forEach(finding ->
-            found.putFindings(finding.getKey(), OldDatabase.withUsersIds(finding.getValue())));
+    result.findings().forEach((id, text) -> found.putFindings(id, OldDatabase.withUsersIds(text)));
     return found;
   }
 }

@@ -25,6 +25,8 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.persistence.Recovery;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
@@ -111,11 +113,75 @@ public final class TrialRecovery {
    * @param unit says what the number is
    * @param number 0 also for a deleted durable state, whose revision only some stores keep
    * @param storage empty if no behavior was recovered
+   * @param snapshot the number of the snapshot that it began with, or 0
+   * @param missing how many of the later numbers gave no event: deleted, or dropped by an adapter
    */
   public record Recovered(
-      @Nullable Object state, String unit, long number, Optional<Storage> storage) {
-    public Recovered(@Nullable Object state, String unit, long number) {
-      this(state, unit, number, Optional.empty());
+      @Nullable Object state,
+      String unit,
+      long number,
+      Optional<Storage> storage,
+      long snapshot,
+      long missing) {
+    public static Recovered ofState(
+        @Nullable Object state, long revision, Optional<Storage> storage) {
+      return new Recovered(state, "revision", revision, storage, 0, 0);
+    }
+
+    public boolean isDurableState() {
+      return unit.equals("revision");
+    }
+  }
+
+  /** The highest sequence numbers of the snapshot and of the events that a recovery may use. */
+  public record Limit(long snapshot, long event) {
+    public static final Limit NONE = new Limit(Long.MAX_VALUE, Long.MAX_VALUE);
+  }
+
+  /** Counts the events after a snapshot. An adapter may make several of one. Not thread-safe. */
+  public static final class Replayed {
+    private final long snapshot;
+    private long last;
+    private long count;
+
+    public Replayed(long snapshot) {
+      this.snapshot = snapshot;
+    }
+
+    /** Notes an event, and returns its number. */
+    public long add(long sequenceNr) {
+      count += sequenceNr == last ? 0 : 1;
+      last = sequenceNr;
+      return sequenceNr;
+    }
+
+    public Recovered end(
+        @Nullable Object state, long highest, Limit limit, Optional<Storage> storage) {
+      long number = Math.max(snapshot, Math.min(highest, limit.event()));
+      return new Recovered(
+          state, "sequence number", number, storage, snapshot, number - snapshot - count);
+    }
+  }
+
+  /** A behavior's own recovery within a limit. Pekko's typed API cannot end a replay early. */
+  private record Limited(Recovery own, Limit limit)
+      implements org.apache.pekko.persistence.typed.scaladsl.Recovery {
+    @Override
+    public Recovery toClassic() {
+      SnapshotSelectionCriteria from = own.fromSnapshot();
+      return Recovery.create(
+          new SnapshotSelectionCriteria(
+              Math.min(from.maxSequenceNr(), limit.snapshot()),
+              from.maxTimestamp(),
+              from.minSequenceNr(),
+              from.minTimestamp()),
+          Math.min(own.toSequenceNr(), limit.event()),
+          own.replayMax());
+    }
+
+    @Override
+    public org.apache.pekko.persistence.typed.javadsl.Recovery asJava() {
+      throw new UnsupportedOperationException("only a behavior of the Scala API gets this");
     }
   }
 
@@ -138,11 +204,14 @@ public final class TrialRecovery {
   private final String id;
   private final Stores stores;
   private final EventWatch watch;
+  private final Limit limit;
   private @Nullable Storage storage;
+  private Replayed replayed = new Replayed(0);
   private final CompletableFuture<Recovered> result = new CompletableFuture<>();
 
-  private TrialRecovery(String id, Stores stores, EventWatch watch) {
+  private TrialRecovery(String id, Stores stores, EventWatch watch, Limit limit) {
     this.watch = watch;
+    this.limit = limit;
     this.id = id;
     this.stores = stores;
   }
@@ -164,8 +233,22 @@ public final class TrialRecovery {
       Supplier<Behavior<?>> behavior,
       Stores stores,
       EventWatch watch) {
+    return run(system, behavior, new TrialRecovery(id, stores, watch, Limit.NONE));
+  }
+
+  /** Recovers an earlier state. A durable state has none, and ignores the limit. */
+  public static CompletableFuture<Recovered> run(
+      ActorSystem<?> system,
+      String id,
+      Supplier<Behavior<?>> behavior,
+      Stores stores,
+      Limit limit) {
+    return run(system, behavior, new TrialRecovery(id, stores, UNWATCHED, limit));
+  }
+
+  private static CompletableFuture<Recovered> run(
+      ActorSystem<?> system, Supplier<Behavior<?>> behavior, TrialRecovery trial) {
     StoreContract.DURABLE_EFFECTS.require(system.classicSystem());
-    TrialRecovery trial = new TrialRecovery(id, stores, watch);
     ActorRef<Object> actor =
         system.systemActorOf(
             Behaviors.intercept(
@@ -233,7 +316,7 @@ public final class TrialRecovery {
     Function2 events =
         (state, event) ->
             watch.apply(
-                EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala()),
+                replayed.add(EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala())),
                 state,
                 event,
                 () -> own.eventHandler().apply(state, event));
@@ -245,6 +328,7 @@ public final class TrialRecovery {
                 SupervisorStrategy.restartWithBackoff(MAX_TIME, MAX_TIME, 0)
                     .withLoggingEnabled(stores.logsFailures()))
             .withRetention(RetentionCriteria$.MODULE$.disabled())
+            .withRecovery(new Limited(own.recovery(), limit))
             .withJournalPluginId(journal.id())
             .withJournalPluginConfig(OptionConverters.toScala(journal.config()))
             .withSnapshotPluginId(snapshots.id())
@@ -262,8 +346,7 @@ public final class TrialRecovery {
     switch (signal) {
       case RecoveryCompleted _ -> {
         long number = EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala());
-        result.complete(
-            new Recovered(state, "sequence number", number, Optional.ofNullable(storage)));
+        result.complete(replayed.end(state, number, limit, Optional.ofNullable(storage)));
       }
       case RecoveryFailed failed -> result.completeExceptionally(failed.failure());
       default -> {}
@@ -304,11 +387,10 @@ public final class TrialRecovery {
     if (stored == null) {
       result.completeExceptionally(read.failure());
     } else if (stored.value().isEmpty()) {
-      result.complete(new Recovered(own.emptyState(), "revision", 0, Optional.ofNullable(storage)));
+      result.complete(Recovered.ofState(own.emptyState(), 0, Optional.ofNullable(storage)));
     } else {
       Object state = own.snapshotAdapter().fromJournal(stored.value().get());
-      result.complete(
-          new Recovered(state, "revision", stored.revision(), Optional.ofNullable(storage)));
+      result.complete(Recovered.ofState(state, stored.revision(), Optional.ofNullable(storage)));
     }
   }
 
@@ -320,7 +402,7 @@ public final class TrialRecovery {
     }
   }
 
-  /** Ends the recovery on the failures for which Pekko gives no signal. */
+  /** Notes the snapshot, and ends the recovery on the failures for which Pekko gives no signal. */
   private final class Failures extends BehaviorInterceptor<Object, Object> {
     private Failures() {
       super(Object.class);
@@ -335,6 +417,10 @@ public final class TrialRecovery {
     @Override
     public Behavior<Object> aroundReceive(
         TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
+      if (message instanceof SnapshotProtocol.LoadSnapshotResult loaded
+          && loaded.snapshot().isDefined()) {
+        replayed = new Replayed(loaded.snapshot().get().metadata().sequenceNr());
+      }
       return guarded(() -> target.apply(context, message));
     }
 

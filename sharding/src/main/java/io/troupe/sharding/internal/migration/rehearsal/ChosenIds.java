@@ -103,10 +103,17 @@ final class ChosenIds implements Closeable {
           "No behavior was given for %d of the ids, such as %s"
               .formatted(withoutBehavior, String.join(", ", new TreeSet<>(examples.values()))));
     }
-    for (String prefix : new TreeSet<>(plan.behaviors().keySet())) {
-      if (!plan.isOfAll() && !idsByPrefix.containsKey(prefix) && types.includes(prefix)) {
-        warnings.add("Neither store lists an id that begins with \"%s\"".formatted(prefix));
-      }
+    Set<String> unused = new TreeSet<>(plan.behaviors().keySet());
+    unused.removeIf(prefix -> prefix.isEmpty() && plan.isOfAll());
+    unused.removeIf(prefix -> idsByPrefix.containsKey(prefix) || !types.includes(prefix));
+    if (!plan.isOfAll()) {
+      unused.forEach(
+          it -> warnings.add("Neither store lists an id that begins with \"%s\"".formatted(it)));
+    } else if (!unused.isEmpty()) {
+      warnings.add(
+          "Neither side has an id TYPE|ID of these entity types, whose data may lie in a plugin"
+              + " that was not copied: "
+              + String.join(", ", unused).replace("|", ""));
     }
     return warnings;
   }

@@ -37,18 +37,22 @@ public record RehearsalPlan(
   /**
    * Returns a plan for all ids. An id that no type's behavior recovers is compared as it is stored.
    *
-   * @param types the behaviors, by the name of their entity type
+   * @param types the entity types, by their names; a classic one has no behavior
    */
   public static RehearsalPlan ofAll(
-      CopySource source, Map<String, Function<String, Behavior<?>>> types) {
+      CopySource source, Map<String, Optional<Function<String, Behavior<?>>>> types) {
     Map<String, Function<String, ? extends Behavior<?>>> behaviors =
         new HashMap<>(Map.of("", UNKNOWN));
-    types.forEach((type, behavior) -> behaviors.put(type + "|", behavior));
+    types.forEach((type, behavior) -> behaviors.put(type + "|", behavior.orElse(UNKNOWN)));
     return new RehearsalPlan(source, behaviors, Map.of(), Long.MAX_VALUE, 0);
   }
 
   boolean isOfAll() {
     return UNKNOWN.equals(behaviors.get(""));
+  }
+
+  boolean lacksBehavior(String id) {
+    return UNKNOWN.equals(behaviors.get(prefixOf(id).orElseThrow()));
   }
 
   Optional<String> prefixOf(String id) {

@@ -1,46 +1,45 @@
 package io.troupe.sharding.internal.migration.rehearsal;
 
-import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.base.ScratchSpace;
-import io.troupe.sharding.internal.base.StateComparison;
-import io.troupe.sharding.internal.base.pekko.TrialRecovery;
-import io.troupe.sharding.internal.base.pekko.TrialRecovery.Recovered;
 import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.rehearsal.BothSides.Outcome;
+import io.troupe.sharding.internal.migration.rehearsal.BothSides.Trial;
+import io.troupe.sharding.internal.migration.rehearsal.BothSides.Verdict;
 import io.troupe.sharding.internal.migration.source.SourceIds;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Job;
-import io.troupe.sharding.internal.node.plugins.ReadOnlyStores;
-import io.troupe.sharding.internal.node.plugins.journal.Results;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** One rehearsal. It blocks the job's thread, on which it also compares the states. */
 public final class RehearsalRun {
-  /** Each takes two of the node's permits for recoveries, of which Pekko has 50 by default. */
-  private static final int IDS_AT_ONCE = 8;
+  /** Each takes one of the node's permits for recoveries, of which Pekko has 50 by default. */
+  private static final int IDS_AT_ONCE = 16;
 
   private static final int MAX_FINDINGS_OF_KIND = 1_000;
+
+  /** A migration keeps its findings in its record. */
+  private static final int MAX_KEPT_FINDINGS_OF_KIND = 33;
+
   private static final int MAX_FINDING_CHARS = 1_000;
 
   /** With so many, a store is probably away, and each further id would wait for its timeout. */
@@ -49,30 +48,24 @@ public final class RehearsalRun {
   private static final int IDS_IN_REPORT = 100;
   private static final int MAX_TYPES = 100;
 
-  private static final String COPY_AGAIN = ": copy again, and see whether the copy refuses it";
+  /** A finding that a change can explain is checked again, when a round has copied the change. */
+  private static final int MAX_RETRIES = 2;
 
-  private enum Verdict {
-    SAME,
-    DIFFERENT,
-    BEHIND,
-    FAILED
-  }
-
-  private record Trial(
-      String id, CompletableFuture<Recovered> source, CompletableFuture<Recovered> troupe) {}
+  private static final Duration PAUSE = Duration.ofMillis(1500);
 
   private final ActorSystem<?> system;
   private final RehearsalPlan plan;
   private final Job job;
-  private final boolean sourceFollows;
-  private final LongAdder asStored = new LongAdder();
+  private final boolean copiesBytes;
   private final TypeFilter types;
-  private final SourceStores source;
-  private final ReadOnlyStores troupe;
-  private final Queue<Trial> running = new ArrayDeque<>();
+  private final BothSides sides;
+  private final Queue<CompletionStage<Trial>> running = new ArrayDeque<>();
   private final Map<Verdict, Long> counts = new EnumMap<>(Verdict.class);
   private final SortedMap<String, String> findings = new TreeMap<>();
   private final Map<String, Long> sameWithoutBehavior = new HashMap<>();
+  private final Set<String> unreadableTypes = new TreeSet<>();
+  private long asStored;
+  private long busy;
   private long listed;
   private long total;
   private long done;
@@ -80,20 +73,25 @@ public final class RehearsalRun {
 
   /**
    * @param sourceFollows whether the source gets its data from the store, and so may be behind
+   * @param copiesBytes whether a migration's rounds compare the stored bytes of all ids, which then
+   *     decides for an id whose states cannot be compared
    * @throws IllegalArgumentException if the plan cannot be carried out
    */
-  public RehearsalRun(ActorSystem<?> system, RehearsalPlan plan, Job job, boolean sourceFollows) {
+  public RehearsalRun(
+      ActorSystem<?> system,
+      RehearsalPlan plan,
+      Job job,
+      boolean sourceFollows,
+      boolean copiesBytes) {
     if (plan.behaviors().isEmpty()) {
       throw new IllegalArgumentException("it has no behavior: add one with Rehearsal.withType");
     }
     this.system = system;
     this.plan = plan;
     this.job = job;
-    this.sourceFollows = sourceFollows;
+    this.copiesBytes = copiesBytes;
     this.types = new TypeFilter(plan.source());
-    this.source = new SourceStores(system.classicSystem(), plan.source());
-    this.troupe =
-        ReadOnlyStores.ofCopy(system.classicSystem(), plan.source().snapshotStore().isPresent());
+    this.sides = new BothSides(system, plan, sourceFollows);
   }
 
   public Rehearsal.Result run() throws IOException {
@@ -118,10 +116,21 @@ public final class RehearsalRun {
         endOldest();
       }
       report();
-      if (asStored.sum() > 0) {
+      if (asStored > 0) {
         warnings.add(
             "%d of the ids belong to no typed entity: the snapshots and events that their recoveries get were compared"
-                .formatted(asStored.sum()));
+                .formatted(asStored));
+      }
+      if (busy > 0) {
+        warnings.add(
+            "%d of the ids were in use, had no state that both sides could recover, and were compared as bytes"
+                .formatted(busy));
+      }
+      if (!unreadableTypes.isEmpty()) {
+        warnings.add(
+            "Neither side can read ids of these types, which have no behavior, so they were"
+                + " compared as bytes: "
+                + String.join(", ", unreadableTypes));
       }
       if (done < total) {
         warnings.add(
@@ -168,114 +177,66 @@ public final class RehearsalRun {
       endOldest();
     }
     if (failuresInRow < MAX_FAILURES_IN_ROW) {
-      running.add(new Trial(id, recover(id, source), recover(id, troupe)));
+      running.add(sides.begin(id));
     }
-  }
-
-  private CompletableFuture<Recovered> recover(String id, TrialRecovery.Stores stores) {
-    return ReplicaHost.get(system)
-        .pace()
-        .runSmall(BackgroundWork.SEARCHES, () -> recoverNow(id, stores))
-        .toCompletableFuture();
-  }
-
-  private CompletionStage<Recovered> recoverNow(String id, TrialRecovery.Stores stores) {
-    if (lacksBehavior(id)) {
-      return recoverStored(id, stores);
-    }
-    return TrialRecovery.run(system, id, () -> plan.behaviorOf(id), stores)
-        .exceptionallyCompose(failure ->
-            plan.isOfAll()
-                    && Results.causeOf(failure) instanceof TrialRecovery.UnfitBehaviorException
-                ? recoverStored(id, stores)
-                : CompletableFuture.failedStage(failure));
-  }
-
-  private boolean lacksBehavior(String id) {
-    return plan.isOfAll() && plan.prefixOf(id).orElseThrow().isEmpty();
-  }
-
-  private CompletionStage<Recovered> recoverStored(String id, TrialRecovery.Stores stores) {
-    asStored.add(stores.equals(source) ? 1 : 0);
-    return new StoredRecovery(system.classicSystem(), plan.source(), stores).run(id);
   }
 
   private void endOldest() {
-    Trial trial = running.remove();
-    Blocking.await(CompletableFuture.allOf(trial.source(), trial.troupe()).handle((a, b) -> true));
-    List<String> failures = new ArrayList<>();
-    failureOf(trial.source()).ifPresent(why -> failures.add("from the source: " + why));
-    failureOf(trial.troupe()).ifPresent(why -> failures.add("from Troupe: " + why));
-    if (failures.isEmpty()) {
-      failuresInRow = 0;
-      compare(trial.id(), trial.source().join(), trial.troupe().join());
+    Trial trial = Blocking.await(running.remove());
+    String id = trial.id();
+    Outcome outcome = confirmed(id, sides.judge(trial));
+    Verdict verdict = outcome.verdict();
+    String type = id.split("\\|", 2)[0];
+    boolean isUnknown = plan.isOfAll() && plan.prefixOf(id).orElseThrow().isEmpty();
+    asStored += trial.isAsStored() ? 1 : 0;
+    if (copiesBytes && isUnknown && outcome.failures() == 2) {
+      verdict = Verdict.SAME;
+      if (unreadableTypes.size() < MAX_TYPES) {
+        unreadableTypes.add(type);
+      }
     } else {
-      failuresInRow++;
-      note(Verdict.FAILED, trial.id(), "cannot be recovered " + String.join("; nor ", failures));
+      failuresInRow = outcome.failures() > 0 ? failuresInRow + 1 : 0;
+    }
+    if (copiesBytes && verdict == Verdict.BEHIND) {
+      verdict = Verdict.SAME;
+      busy++;
+    }
+    if (isUnknown
+        && id.indexOf('|') > 0
+        && (sameWithoutBehavior.size() < MAX_TYPES || sameWithoutBehavior.containsKey(type))) {
+      sameWithoutBehavior.merge(type, verdict == Verdict.SAME ? 1L : 0L, Long::sum);
+    }
+    int most = plan.isOfAll() ? MAX_KEPT_FINDINGS_OF_KIND : MAX_FINDINGS_OF_KIND;
+    if (counts.merge(verdict, 1L, Long::sum) <= most && verdict != Verdict.SAME) {
+      String finding = outcome.finding();
+      findings.put(id, finding.substring(0, Math.min(finding.length(), MAX_FINDING_CHARS)));
     }
     if (++done % IDS_IN_REPORT == 0 && done < total) {
       report();
     }
   }
 
-  private static Optional<String> failureOf(CompletableFuture<Recovered> ended) {
-    try {
-      ended.join();
-      return Optional.empty();
-    } catch (CompletionException failure) {
-      return Optional.of(Results.causeOf(failure).toString());
+  /** Does not wait for further ids of a verification that has failed already. */
+  private Outcome confirmed(String id, Outcome first) {
+    Outcome outcome = first;
+    boolean mayWait = plan.isOfAll() && count(Verdict.DIFFERENT) + count(Verdict.FAILED) < 3;
+    for (int retries = 0; mayWait && outcome.mayPass() && retries < MAX_RETRIES; retries++) {
+      try {
+        Thread.sleep(PAUSE);
+      } catch (InterruptedException _) {
+        throw Blocking.interrupted();
+      }
+      outcome = sides.judge(Blocking.await(sides.begin(id)));
     }
-  }
-
-  private void compare(String id, Recovered there, Recovered here) {
-    String numbers =
-        "its %s is %d in the source and %d in Troupe"
-            .formatted(there.unit(), there.number(), here.number());
-    if (here.number() < there.number() || (sourceFollows && here.number() > there.number())) {
-      note(Verdict.BEHIND, id, numbers + COPY_AGAIN);
-      return;
-    }
-    List<String> differences = new ArrayList<>();
-    try {
-      StateComparison.ofMove(plan.comparisons())
-          .firstDifference(there.state(), here.state())
-          .ifPresent(differences::add);
-    } catch (RuntimeException | StackOverflowError failure) { // users' equals run here
-      note(Verdict.FAILED, id, "cannot be compared: " + Job.reasonOf(failure));
-      return;
-    }
-    if (here.number() != there.number()) {
-      differences.add(numbers);
-    }
-    note(
-        differences.isEmpty() ? Verdict.SAME : Verdict.DIFFERENT,
-        id,
-        String.join("; ", differences));
-  }
-
-  private void note(Verdict verdict, String id, String finding) {
-    String type = id.substring(0, Math.max(0, id.indexOf('|')));
-    if (!type.isEmpty()
-        && lacksBehavior(id)
-        && (sameWithoutBehavior.size() < MAX_TYPES || sameWithoutBehavior.containsKey(type))) {
-      sameWithoutBehavior.merge(type, verdict == Verdict.SAME ? 1L : 0L, Long::sum);
-    }
-    if (counts.merge(verdict, 1L, Long::sum) <= MAX_FINDINGS_OF_KIND && verdict != Verdict.SAME) {
-      findings.put(id, finding.substring(0, Math.min(finding.length(), MAX_FINDING_CHARS)));
-    }
+    return outcome;
   }
 
   /**
-   * Returns up to 100 types of the ids {@code TYPE|ID} for which the plan had no behavior, each
-   * with the number of its ids that were the same.
+   * Returns up to 100 types of the ids {@code TYPE|ID} that the plan does not name, each with the
+   * number of its ids that were the same.
    */
   public Map<String, Long> sameWithoutBehavior() {
     return Map.copyOf(sameWithoutBehavior);
-  }
-
-  /** Returns whether a finding is that of an id that is behind. */
-  public static boolean saysBehind(String finding) {
-    return finding.endsWith(COPY_AGAIN);
   }
 
   private long count(Verdict verdict) {

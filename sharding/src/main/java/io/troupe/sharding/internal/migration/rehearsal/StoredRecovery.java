@@ -6,6 +6,7 @@ import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.base.pekko.JournalClient;
 import io.troupe.sharding.internal.base.pekko.SnapshotClient;
 import io.troupe.sharding.internal.base.pekko.TrialRecovery;
+import io.troupe.sharding.internal.base.pekko.TrialRecovery.Limit;
 import io.troupe.sharding.internal.base.pekko.TrialRecovery.Plugin;
 import io.troupe.sharding.internal.base.pekko.TrialRecovery.Recovered;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
@@ -22,7 +23,8 @@ import org.apache.pekko.persistence.SelectedSnapshot;
  * Recovers an id without its behavior, as for a classic actor. Its state is what such an actor
  * would get: the newest snapshot, and the later events as the journal's adapters give them.
  */
-final class StoredRecovery {
+record StoredRecovery(
+    ActorSystem system, CopySource source, TrialRecovery.Stores stores, Limit limit) {
   /** Of a longer replay, the earlier events are only counted. */
   private static final int MAX_EVENTS = 10_000;
 
@@ -30,23 +32,13 @@ final class StoredRecovery {
 
   private record Replay(Optional<Object> snapshot, long eventCount, List<Object> events) {}
 
-  private final ActorSystem system;
-  private final CopySource source;
-  private final TrialRecovery.Stores stores;
-
-  StoredRecovery(ActorSystem system, CopySource source, TrialRecovery.Stores stores) {
-    this.system = system;
-    this.source = source;
-    this.stores = stores;
-  }
-
   CompletionStage<Recovered> run(String id) {
     if (source.journal().isEmpty()) {
       return state(id);
     }
     Plugin snapshots = stores.snapshotStore(DEFAULT);
     return new SnapshotClient(system, snapshots.id(), settingsOf(snapshots), OtherPlugins.TIMEOUT)
-        .newest(id, Long.MAX_VALUE)
+        .newest(id, limit.snapshot())
         .thenCompose(snapshot -> replay(id, snapshot))
         .thenCompose(replayed ->
             replayed.number() == 0 && source.stateStore().isPresent()
@@ -59,31 +51,34 @@ final class StoredRecovery {
     long after = snapshot.map(it -> it.metadata().sequenceNr()).orElse(0L);
     Deque<Object> events = new ArrayDeque<>();
     long[] count = {0};
+    TrialRecovery.Replayed replayed = new TrialRecovery.Replayed(after);
     return new JournalClient(system, journal.id(), settingsOf(journal), OtherPlugins.TIMEOUT)
         .replay(
             id,
             after + 1,
-            Long.MAX_VALUE,
+            limit.event(),
             Optional.empty(),
             event -> {
+              replayed.add(event.sequenceNr());
               events.add(event.payload());
               if (++count[0] > MAX_EVENTS) {
                 events.remove();
               }
             })
         .thenApply(highest ->
-            new Recovered(
+            replayed.end(
                 new Replay(snapshot.map(SelectedSnapshot::snapshot), count[0], List.copyOf(events)),
-                "sequence number",
-                Math.max(highest, after)));
+                highest,
+                limit,
+                Optional.empty()));
   }
 
   private CompletionStage<Recovered> state(String id) {
     return stores
         .state(id)
         .thenApply(found ->
-            new Recovered(
-                found.value(), "revision", found.value().isEmpty() ? 0 : found.revision()));
+            Recovered.ofState(
+                found.value(), found.value().isEmpty() ? 0 : found.revision(), Optional.empty()));
   }
 
   private static Config settingsOf(Plugin plugin) {
