@@ -14,8 +14,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -26,8 +24,6 @@ import org.apache.pekko.actor.typed.Behavior;
  * lacked.
  */
 record Verifier(ActorSystem<?> system) {
-  private static final int MAX_FINDINGS = 100;
-
   /**
    * Blocks, perhaps for hours.
    *
@@ -40,32 +36,23 @@ record Verifier(ActorSystem<?> system) {
     RehearsalRun run =
         new RehearsalRun(
             system, RehearsalPlan.ofAll(database, types), job, databaseFollows, copiesBytes);
-    MigrationVerification.Builder found = verificationOf(run.run());
-    SortedMap<String, Long> unknown = new TreeMap<>(run.sameWithoutBehavior());
-    found.addAllUnknownTypes(unknown.keySet());
-    if (types.isEmpty()) {
-      unknown.forEach((type, count) -> countAsFailed(type, count, found));
-    } else if (!unknown.isEmpty()) {
+    Rehearsal.Result result = run.run();
+    MigrationVerification.Builder found =
+        MigrationVerification.newBuilder()
+            .setSame(result.same())
+            .setDifferent(result.different())
+            .setBehind(result.behind())
+            .setFailed(result.failed())
+            .addAllUnknownTypes(run.unknownTypes())
+            .addAllWarnings(result.warnings().stream().map(OldDatabase::withUsersIds).toList());
+    result.findings().forEach((id, text) -> found.putFindings(id, OldDatabase.withUsersIds(text)));
+    if (!types.isEmpty() && !run.unknownTypes().isEmpty()) {
       found.addWarnings(
           "The application has not called init for these types on the node that verifies, so no"
               + " behavior has recovered their ids: "
-              + String.join(", ", unknown.keySet()));
+              + String.join(", ", run.unknownTypes()));
     }
     return found.build();
-  }
-
-  /**
-   * Ids of entities on a node without any entity type say that the application has yet to start.
-   */
-  private static void countAsFailed(String type, long count, MigrationVerification.Builder found) {
-    found.setSame(found.getSame() - count).setFailed(found.getFailed() + count);
-    if (found.getFindingsCount() < MAX_FINDINGS) {
-      found.putFindings(
-          type + "|",
-          "these ids are stored alike, but the node that verifies has no entity type: verify again"
-              + " when the application has called init. If it has no sharded entities, cut over"
-              + " with --unverified");
-    }
   }
 
   /** Returns whether the node has got an entity type that a verification has lacked. */
@@ -84,17 +71,5 @@ record Verifier(ActorSystem<?> system) {
                 .filter(type -> !type.startsWith(DaemonProcess.typeOf("")))
                 .forEach(type -> types.put(type, regions.behaviorsOf(type).filter(_ -> fits))));
     return types;
-  }
-
-  private static MigrationVerification.Builder verificationOf(Rehearsal.Result result) {
-    MigrationVerification.Builder found =
-        MigrationVerification.newBuilder()
-            .setSame(result.same())
-            .setDifferent(result.different())
-            .setBehind(result.behind())
-            .setFailed(result.failed())
-            .addAllWarnings(result.warnings().stream().map(OldDatabase::withUsersIds).toList());
-    result.findings().forEach((id, text) -> found.putFindings(id, OldDatabase.withUsersIds(text)));
-    return found;
   }
 }

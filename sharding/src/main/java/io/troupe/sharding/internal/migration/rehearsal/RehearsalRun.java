@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -53,6 +52,14 @@ public final class RehearsalRun {
 
   private static final Duration PAUSE = Duration.ofMillis(1500);
 
+  /** Once so many ids are different or failed, no further one is worth the pauses. */
+  private static final int ENOUGH_FINDINGS = 3;
+
+  private static final String NO_TYPES =
+      "these ids are stored alike, but the node that verifies has no entity type: verify again when"
+          + " the application has called init. If it has no sharded entities, cut over with"
+          + " --unverified";
+
   private final ActorSystem<?> system;
   private final RehearsalPlan plan;
   private final Job job;
@@ -62,7 +69,7 @@ public final class RehearsalRun {
   private final Queue<CompletionStage<Trial>> running = new ArrayDeque<>();
   private final Map<Verdict, Long> counts = new EnumMap<>(Verdict.class);
   private final SortedMap<String, String> findings = new TreeMap<>();
-  private final Map<String, Long> sameWithoutBehavior = new HashMap<>();
+  private final Set<String> unknownTypes = new TreeSet<>();
   private final Set<String> unreadableTypes = new TreeSet<>();
   private long asStored;
   private long busy;
@@ -173,7 +180,7 @@ public final class RehearsalRun {
   }
 
   private void begin(String id) {
-    if (running.size() == IDS_AT_ONCE) {
+    while (running.size() >= Math.clamp(MAX_FAILURES_IN_ROW - failuresInRow, 1, IDS_AT_ONCE)) {
       endOldest();
     }
     if (failuresInRow < MAX_FAILURES_IN_ROW) {
@@ -186,29 +193,28 @@ public final class RehearsalRun {
     String id = trial.id();
     Outcome outcome = confirmed(id, sides.judge(trial));
     Verdict verdict = outcome.verdict();
+    String finding = outcome.finding();
     String type = id.split("\\|", 2)[0];
     boolean isUnknown = plan.isOfAll() && plan.prefixOf(id).orElseThrow().isEmpty();
     asStored += trial.isAsStored() ? 1 : 0;
     if (copiesBytes && isUnknown && outcome.failures() == 2) {
       verdict = Verdict.SAME;
-      if (unreadableTypes.size() < MAX_TYPES) {
-        unreadableTypes.add(type);
-      }
-    } else {
-      failuresInRow = outcome.failures() > 0 ? failuresInRow + 1 : 0;
-    }
-    if (copiesBytes && verdict == Verdict.BEHIND) {
+      addBounded(unreadableTypes, type);
+    } else if (copiesBytes && verdict == Verdict.BEHIND) {
       verdict = Verdict.SAME;
       busy++;
     }
-    if (isUnknown
-        && id.indexOf('|') > 0
-        && (sameWithoutBehavior.size() < MAX_TYPES || sameWithoutBehavior.containsKey(type))) {
-      sameWithoutBehavior.merge(type, verdict == Verdict.SAME ? 1L : 0L, Long::sum);
+    failuresInRow = verdict == Verdict.FAILED && outcome.failures() > 0 ? failuresInRow + 1 : 0;
+    if (isUnknown && id.indexOf('|') > 0) {
+      addBounded(unknownTypes, type);
+      if (plan.behaviors().size() == 1 && verdict == Verdict.SAME) { // init is yet to come
+        verdict = Verdict.FAILED;
+        id = type + "|";
+        finding = NO_TYPES;
+      }
     }
     int most = plan.isOfAll() ? MAX_KEPT_FINDINGS_OF_KIND : MAX_FINDINGS_OF_KIND;
     if (counts.merge(verdict, 1L, Long::sum) <= most && verdict != Verdict.SAME) {
-      String finding = outcome.finding();
       findings.put(id, finding.substring(0, Math.min(finding.length(), MAX_FINDING_CHARS)));
     }
     if (++done % IDS_IN_REPORT == 0 && done < total) {
@@ -216,10 +222,16 @@ public final class RehearsalRun {
     }
   }
 
-  /** Does not wait for further ids of a verification that has failed already. */
+  private static void addBounded(Set<String> types, String type) {
+    if (types.size() < MAX_TYPES) {
+      types.add(type);
+    }
+  }
+
   private Outcome confirmed(String id, Outcome first) {
     Outcome outcome = first;
-    boolean mayWait = plan.isOfAll() && count(Verdict.DIFFERENT) + count(Verdict.FAILED) < 3;
+    boolean mayWait =
+        plan.isOfAll() && count(Verdict.DIFFERENT) + count(Verdict.FAILED) < ENOUGH_FINDINGS;
     for (int retries = 0; mayWait && outcome.mayPass() && retries < MAX_RETRIES; retries++) {
       try {
         Thread.sleep(PAUSE);
@@ -231,12 +243,9 @@ public final class RehearsalRun {
     return outcome;
   }
 
-  /**
-   * Returns up to 100 types of the ids {@code TYPE|ID} that the plan does not name, each with the
-   * number of its ids that were the same.
-   */
-  public Map<String, Long> sameWithoutBehavior() {
-    return Map.copyOf(sameWithoutBehavior);
+  /** Returns up to 100 types of the ids {@code TYPE|ID} that the plan does not name, sorted. */
+  public List<String> unknownTypes() {
+    return List.copyOf(unknownTypes);
   }
 
   private long count(Verdict verdict) {
