@@ -33,7 +33,6 @@ public final class CopySource {
           null,
           List.of(),
           new Choice(Set.of(), Set.of()),
-          /* isOnlyChanges= */ false,
           /* leavesUnlistedIds= */ false);
 
   private record Choice(Set<String> types, Set<String> splitTags) {}
@@ -45,7 +44,6 @@ public final class CopySource {
   private final @Nullable Set<String> tags;
   private final List<String> ids;
   private final Choice choice;
-  private final boolean isOnlyChanges;
   private final boolean leavesUnlistedIds;
 
   private CopySource(
@@ -56,7 +54,6 @@ public final class CopySource {
       @Nullable Set<String> tags,
       List<String> ids,
       Choice choice,
-      boolean isOnlyChanges,
       boolean leavesUnlistedIds) {
     this.journal = journal;
     this.snapshotStore = snapshotStore;
@@ -65,7 +62,6 @@ public final class CopySource {
     this.tags = tags;
     this.ids = ids;
     this.choice = choice;
-    this.isOnlyChanges = isOnlyChanges;
     this.leavesUnlistedIds = leavesUnlistedIds;
   }
 
@@ -84,7 +80,6 @@ public final class CopySource {
         tags,
         ids,
         choice,
-        isOnlyChanges,
         leavesUnlistedIds);
   }
 
@@ -98,7 +93,6 @@ public final class CopySource {
         tags,
         ids,
         choice,
-        isOnlyChanges,
         leavesUnlistedIds);
   }
 
@@ -112,7 +106,6 @@ public final class CopySource {
         tags,
         ids,
         choice,
-        isOnlyChanges,
         leavesUnlistedIds);
   }
 
@@ -130,7 +123,6 @@ public final class CopySource {
         tags,
         ids,
         choice,
-        isOnlyChanges,
         leavesUnlistedIds);
   }
 
@@ -147,7 +139,6 @@ public final class CopySource {
         Set.copyOf(all),
         ids,
         choice,
-        isOnlyChanges,
         leavesUnlistedIds);
   }
 
@@ -164,7 +155,6 @@ public final class CopySource {
         tags,
         List.copyOf(persistenceIds),
         choice,
-        isOnlyChanges,
         leavesUnlistedIds);
   }
 
@@ -204,27 +194,9 @@ public final class CopySource {
         tags,
         ids,
         next,
-        isOnlyChanges,
         leavesUnlistedIds);
   }
 
-  /**
-   * Reads only the persistence ids that have got events after the last copy from this journal, and
-   * all durable states. Such a copy misses the deletions and snapshots of ids without new events.
-   * If the source cannot tell what is new, all ids are read, and a warning says so.
-   */
-  public CopySource onlyChanges() {
-    return new CopySource(
-        journal,
-        snapshotStore,
-        stateStore,
-        readJournal,
-        tags,
-        ids,
-        choice,
-        /* isOnlyChanges= */ true,
-        leavesUnlistedIds);
-  }
 
   /**
    * Says that the ids which the source does not list may stay behind. A journal that is known to
@@ -240,7 +212,6 @@ public final class CopySource {
         tags,
         ids,
         choice,
-        isOnlyChanges,
         /* leavesUnlistedIds= */ true);
   }
 
@@ -277,9 +248,6 @@ public final class CopySource {
     return choice.splitTags();
   }
 
-  public boolean isOnlyChanges() {
-    return isOnlyChanges;
-  }
 
   public boolean leavesUnlistedIds() {
     return leavesUnlistedIds;

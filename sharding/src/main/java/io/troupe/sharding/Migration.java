@@ -25,10 +25,12 @@ import java.util.TreeMap;
  * @param problem why the last attempt to copy has failed. It is repeated by itself
  * @param verification the result of the last one, with at most 100 findings
  * @param refused the persistence ids that are not copied, with the reasons; at most 1,000
- * @param warnings sentences that say what was left out
+ * @param warnings sentences that say what is left behind
+ * @param hasTriggers whether the database notes its changes, and is fenced from the cutover on
+ * @param workers before the cutover, those of the projections; at most 200, first those with a problem
+ * @param obstacles sentences that say why a cutover would be refused now
  * @param offsets after a rollback, the database's offset of each tag's last event
- * @param statements after a rollback, the SQL that gives the projections in the database these
- *     offsets
+ * @param statements SQL that the owner of the tables must run, as the plugin's user lacks the rights
  * @param next the next step, for the operator
  */
 public record Migration(
@@ -40,9 +42,23 @@ public record Migration(
     Optional<Rehearsal.Result> verification,
     SortedMap<String, String> refused,
     List<String> warnings,
+    boolean hasTriggers,
+    List<Worker> workers,
+    List<String> obstacles,
     SortedMap<String, String> offsets,
     List<String> statements,
     String next) {
+
+  /**
+   * A worker of a projection that keeps its offset in the database.
+   *
+   * @param name {@code PROJECTION/KEY}
+   * @param lag how many events it has yet to handle, counted up to {@value #MAX_LAG}
+   * @param problem why it holds the cutover up
+   */
+  public record Worker(String name, long lag, Optional<String> problem) {
+    public static final int MAX_LAG = 1_000;
+  }
 
   /** The phases. Later releases may add some. */
   public enum Phase {
@@ -73,6 +89,8 @@ public record Migration(
     NO_TAGS,
     /** Start: the ids that the source does not list may stay behind. */
     LEAVE_UNLISTED_IDS,
+    /** Start: leave the database's schema alone. The cutover then compares all data, and fences nothing. */
+    NO_TRIGGERS,
     /** Cutover: go on without a verification, or in spite of its differences. */
     UNVERIFIED,
     /** Cutover: the database shall not follow the store. A rollback then copies all data. */
@@ -88,6 +106,8 @@ public record Migration(
   public Migration {
     refused = Collections.unmodifiableSortedMap(new TreeMap<>(refused));
     warnings = List.copyOf(warnings);
+    workers = List.copyOf(workers);
+    obstacles = List.copyOf(obstacles);
     offsets = Collections.unmodifiableSortedMap(new TreeMap<>(offsets));
     statements = List.copyOf(statements);
   }

@@ -375,22 +375,36 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Copies the last changes, and opens the store. From then on the database follows the store. Stop
+   * Fences the database, copies the last changes, and opens the store. From then on the database follows the store. Stop
    * the old cluster first. Refused while the source changes, and for what {@link Migration.Option}
    * names.
    */
   public CompletionStage<AdminResult<Migration>> cutOver(
       Set<Migration.Option> options, Consumer<Progress> progress) {
-    return migration.cutOver(Set.copyOf(options), Objects.requireNonNull(progress));
+    return cutOver(options, Set.of(), progress);
+  }
+
+  /**
+   * Does the same, and does not wait for some workers of projections, such as retired ones.
+   *
+   * @param leftWorkers {@linkplain Migration.Worker#name names of workers}, or of whole projections
+   */
+  public CompletionStage<AdminResult<Migration>> cutOver(Set<Migration.Option> options, Set<String> leftWorkers, Consumer<Progress> progress) {
+    return migration.cutOver(Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress));
   }
 
   /**
    * Ends all writes to the store for good, and copies the last changes to the database, which then
-   * has every acknowledged write. If it is refused, the store takes writes as before.
+   * has every acknowledged write, the offsets of its projections, and no trigger. If it is refused, the store takes writes as before. Before the cutover, it only removes the triggers and closes the store for good.
    */
   public CompletionStage<AdminResult<Migration>> rollBack(
       Set<Migration.Option> options, Consumer<Progress> progress) {
-    return migration.rollBack(Set.copyOf(options), Objects.requireNonNull(progress));
+    return rollBack(options, Set.of(), progress);
+  }
+
+  /** Does the same, and leaves some workers of projections with Troupe's offsets. */
+  public CompletionStage<AdminResult<Migration>> rollBack(Set<Migration.Option> options, Set<String> leftWorkers, Consumer<Progress> progress) {
+    return migration.rollBack(Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress));
   }
 
   /**
@@ -613,7 +627,7 @@ public final class ShardingAdmin implements Extension {
    * {@linkplain CopySource#withTypes some entity types}, back into the plugins of a source. Only
    * the timers of those types count as waiting, and the sends from or to them.
    *
-   * @param plugins its ids and tags and {@link CopySource#onlyChanges} have no effect
+   * @param plugins its ids and tags have no effect
    */
   public CompletionStage<AdminResult<Copied>> copyTo(
       CopySource plugins, boolean leaveSendsAndTimers, Consumer<Progress> progress) {

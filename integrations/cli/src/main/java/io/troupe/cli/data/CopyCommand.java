@@ -1,5 +1,9 @@
 package io.troupe.cli.data;
 
+import java.nio.charset.StandardCharsets;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.troupe.cli.client.NodeClient;
 import io.troupe.cli.client.ConnectionOptions;
 import io.troupe.cli.client.Job;
 import io.troupe.cli.client.Request;
@@ -33,15 +37,16 @@ public final class CopyCommand implements Callable<Integer> {
   /** The value of a bare {@code --from}. An empty value is a mistake, as of an unset variable. */
   private static final String NO_JOURNAL = "-";
 
+  /** Half of what a node takes in one request by default. */
+  private static final int PART_BYTES = 32 << 10;
+
   private static final List<String> ONLY_WITH_FROM =
       List.of(
           "--read-journal",
           "--tag",
           "--no-tags",
           "--ids",
-          "--leave-unlisted-ids",
-          "--changes",
-          "--follow");
+          "--leave-unlisted-ids");
   private static final List<String> NOT_WITH_FROM =
       List.of("--journal", "--leave-sends-and-timers");
 
@@ -127,17 +132,6 @@ public final class CopyCommand implements Callable<Integer> {
       description = "With --from: copy without --ids, although the source is known to hide ids.")
   private boolean leavesUnlistedIds;
 
-  @Option(
-      names = "--changes",
-      description =
-          "With --from: read only the ids that have got events since the last copy, and all"
-              + " durable states.")
-  private boolean isOnlyChanges;
-
-  @Option(
-      names = "--follow",
-      description = "With --from: after the copy, copy the changes again and again, until Ctrl-C.")
-  private boolean follows;
 
   @Override
   public Integer call() throws CommandFailure {
@@ -190,12 +184,26 @@ public final class CopyCommand implements Callable<Integer> {
       body.put("leaveUnlistedIds", true);
     }
     List<String> ids = idFile == null ? List.of() : idReader.persistenceIds(idFile, out::warning);
-    CopyRounds rounds = new CopyRounds(connection.client(), body, ids, out);
-    if (follows) {
-      rounds.follow(isOnlyChanges);
-    } else {
-      rounds.once(isOnlyChanges);
+    NodeClient node = sendIds(ids, body, out);
+    JobReport.print("copied", Job.start(node, Request.post("/copy-from", body)).await(out), out);
+  }
+
+  /** Sends the ids in parts, names their list in the body, and returns the node that has the list. */
+  private NodeClient sendIds(List<String> ids, Map<String, Object> body, Printer out) throws CommandFailure {
+    NodeClient node = connection.client();
+    Map<String, Object> part = new HashMap<>();
+    for (int from = 0, to = 0; from < ids.size(); from = to) {
+      out.progress(Printer.step("sending ids", from, ids.size()));
+      for (long bytes = 0; to < ids.size() && bytes < PART_BYTES; to++) {
+        bytes += TextNode.valueOf(ids.get(to)).toString().getBytes(StandardCharsets.UTF_8).length + 1;
+      }
+      part.put("ids", ids.subList(from, to));
+      String list = node.send(Request.post("/copy-from/ids", part)).path("idList").asText();
+      part.put("idList", list);
+      body.put("idList", list);
+      node = node.pinned();
     }
+    return node;
   }
 
   private void addTypes(Map<String, Object> body) throws CommandFailure {

@@ -38,6 +38,9 @@ public final class MigrateCommand {
       "Go on although the two sides differ for the ids that the status lists as refused.";
   private static final String PROJECTIONS = "Go on although projections have not caught up.";
 
+  private static final String WORKER =
+      "Go on without this worker, as PROJECTION/KEY, or without all workers of a PROJECTION. Repeat it for each.";
+
   /** Starts the job of a step, follows it, and prints the migration. */
   abstract static class Step implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
@@ -72,8 +75,7 @@ public final class MigrateCommand {
       name = "start",
       mixinStandardHelpOptions = true,
       description =
-          "Copy the database into the closed store, which then follows it. The old cluster serves"
-              + " meanwhile.")
+          "Give the database's tables triggers, and copy them into the closed store, which then follows them. The old cluster serves meanwhile.")
   static final class Start extends Step {
     @Option(
         names = "--tag",
@@ -89,6 +91,9 @@ public final class MigrateCommand {
         description = "Copy although the source is known to hide ids.")
     private boolean leavesUnlistedIds;
 
+    @Option(names = "--no-triggers", description = "Leave the database's schema alone. The cutover then compares all data, and fences nothing.")
+    private boolean hasNoTriggers;
+
     @Override
     Map<String, Object> body() throws CommandFailure {
       for (String tag : tags) {
@@ -96,7 +101,7 @@ public final class MigrateCommand {
           throw CommandFailure.usage("give either --no-tags, or each --tag with a name");
         }
       }
-      return Map.of("tags", tags, "noTags", hasNoTags, "leaveUnlistedIds", leavesUnlistedIds);
+      return Map.of("tags", tags, "noTags", hasNoTags, "leaveUnlistedIds", leavesUnlistedIds, "noTriggers", hasNoTriggers);
     }
 
     @Override
@@ -108,7 +113,7 @@ public final class MigrateCommand {
   @Command(
       name = "status",
       mixinStandardHelpOptions = true,
-      description = "Show the phase, the lag, the differences and the next step.")
+      description = "Show the phase, the lag, all that a cutover would refuse or leave behind, and the next step.")
   static final class Status implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
@@ -149,7 +154,7 @@ public final class MigrateCommand {
         throw new CommandFailure(
             ExitCode.NO,
             found.path("findings").isEmpty()
-                ? "no entity was at rest for a comparison: verify again under less load"
+                ? "there was no entity to compare"
                 : "the entities that are listed differ, or could not be compared");
       }
       requireNoneRefused(migration);
@@ -160,7 +165,7 @@ public final class MigrateCommand {
       name = "cutover",
       mixinStandardHelpOptions = true,
       description = {
-        "Copy the last changes, and open the store. The database then follows Troupe.",
+        "Fence the database, copy the last changes, and open the store. The database then follows Troupe.",
         "",
         "Stop all nodes of the old cluster first, once its projections have caught up."
       })
@@ -181,6 +186,9 @@ public final class MigrateCommand {
     @Option(names = "--leave-projections", description = PROJECTIONS)
     private boolean leavesProjections;
 
+    @Option(names = "--leave-worker", paramLabel = "NAME", description = WORKER)
+    private List<String> leftWorkers = new ArrayList<>();
+
     @Override
     Map<String, Object> body() {
       return Map.of(
@@ -191,7 +199,7 @@ public final class MigrateCommand {
           "leaveRefusedIds",
           leavesRefusedIds,
           "leaveProjections",
-          leavesProjections);
+          leavesProjections, "leaveWorkers", leftWorkers);
     }
   }
 
@@ -201,8 +209,7 @@ public final class MigrateCommand {
       description = {
         "End all writes to the store for good, and give the database the last changes.",
         "",
-        "It prints the statements that set the offsets of projections. Run them when the nodes have"
-            + " stopped."
+        "It sets the offsets of projections, and removes the triggers. Before the cutover, it only removes the triggers."
       })
   static final class Rollback extends Step {
     @Option(
@@ -216,6 +223,9 @@ public final class MigrateCommand {
     @Option(names = "--leave-projections", description = PROJECTIONS)
     private boolean leavesProjections;
 
+    @Option(names = "--leave-worker", paramLabel = "NAME", description = WORKER)
+    private List<String> leftWorkers = new ArrayList<>();
+
     @Override
     Map<String, Object> body() {
       return Map.of(
@@ -224,7 +234,7 @@ public final class MigrateCommand {
           "leaveRefusedIds",
           leavesRefusedIds,
           "leaveProjections",
-          leavesProjections);
+          leavesProjections, "leaveWorkers", leftWorkers);
     }
   }
 

@@ -8,6 +8,9 @@ import java.util.Locale;
 
 /** Puts the state of a migration into words. */
 final class MigrationReport {
+  /** A node counts the lag of a worker no further. */
+  private static final int MAX_LAG = 1_000;
+
   private MigrationReport() {}
 
   static void print(JsonNode migration, Printer out) {
@@ -21,6 +24,9 @@ final class MigrationReport {
           String.format(
               Locale.ROOT, "lag:   %.1f s", migration.path("lagMillis").asLong() / 1000.0));
     }
+    if (migration.path("phase").asText().matches("following|cut-over") && !migration.path("hasTriggers").asBoolean()) {
+      out.line("mode:  no triggers, so the cutover and a rollback compare all data");
+    }
     if (migration.hasNonNull("problem")) {
       out.warning("the copy fails, and is tried again: " + migration.path("problem").asText());
     }
@@ -31,7 +37,12 @@ final class MigrationReport {
     if (migration.path("refusedCount").asInt() > 0) {
       out.warning("refused ids: " + migration.path("refusedCount").asInt());
     }
+    for (JsonNode worker : migration.path("workers")) {
+      long lag = worker.path("lag").asLong();
+      out.line(String.format(Locale.ROOT, "worker %s: %s%,d events behind", worker.path("name").asText(), lag == MAX_LAG ? "at least " : "", lag));
+    }
     JobReport.warnings(migration).forEach(out::warning);
+    Json.texts(migration.path("obstacles")).forEach(why -> out.line("holds the cutover up: " + why));
     printOffsets(migration, out);
     out.line("next:  " + migration.path("next").asText());
   }

@@ -1,5 +1,9 @@
 package io.troupe.sharding.internal.admin;
 
+import java.util.function.Function;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
+
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
@@ -62,19 +66,10 @@ final class Erasure {
     this.deadlineNanos = steps.nowNanos() + TIME_LIMIT.toNanos();
   }
 
-  /**
-   * Refuses an erasure that a migration's database would undo or outlast (I112). Before the cutover
-   * the store is only a copy, from which an id that no longer fits the database must be removed.
-   */
-  static void requireLastingDuring(MigrationRecord migration, List<String> persistenceIds) {
+  /** Refuses an erasure that a migration's database would outlast (I112). */
+  private static void requireLastingDuring(MigrationRecord migration) {
     Phase phase = migration.getPhase();
-    if ((phase == Phase.COPYING || phase == Phase.FOLLOWING)
-        && !persistenceIds.stream().allMatch(migration::containsRefused)) {
-      throw new Refusal(
-          "the migration would copy the entity again: delete its rows in the database. Erase it"
-              + " here when `troupe migrate status` lists it as refused, or after `troupe migrate"
-              + " complete`");
-    } else if ((phase == Phase.CUT_OVER || phase == Phase.ROLLING_BACK)
+    if ((phase == Phase.CUT_OVER || phase == Phase.ROLLING_BACK)
         && migration.getDatabaseFollows()) {
       throw new Refusal(
           "the database would keep the entity, as it follows this store: run `troupe migrate"
@@ -84,7 +79,8 @@ final class Erasure {
   }
 
   CompletionStage<AdminResult<List<NodeId>>> run(
-      String type, String entityId, List<String> persistenceIds) {
+      String type, String entityId, List<String> persistenceIds, MigrationRecord migration) {
+    requireLastingDuring(migration);
     String key = type + "|" + entityId;
     if (type.isEmpty() || entityId.isEmpty() || persistenceIds.size() > MAX_IDS) {
       throw new Refusal(
@@ -94,6 +90,9 @@ final class Erasure {
     } else if (persistenceIds.stream().anyMatch(LeaseIds::includes)) {
       throw new Refusal(
           "a lease cannot be erased, as it could then have two holders: let its holder release it");
+    }
+    if (migration.getPhase() == Phase.COPYING || migration.getPhase() == Phase.FOLLOWING) {
+      return scrubOnly(persistenceIds);
     }
     job.beginChanges(); // if a shard does not answer, the erasure is unknown and must be repeated
     return job.reportAsync(new Progress("erasing", 0, 0))
@@ -109,15 +108,36 @@ final class Erasure {
         });
   }
 
+  /**
+   * Before the cutover, the store mirrors the database, and only the migration removes data (I112).
+   * Its removal leaves the bytes in the files for a while.
+   */
+  private CompletionStage<AdminResult<List<NodeId>>> scrubOnly(List<String> ids) {
+    return any(ids, id -> hasData(id, StateRecord::hasState)).thenCompose(isInDatabase -> {
+      if (isInDatabase) {
+        throw new Refusal(
+            "the migration would copy the entity again: delete its rows in the database. Erase it here when"
+                + " the store has followed, or after `troupe migrate complete`");
+      }
+      job.beginChanges();
+      ids.forEach(id -> changed.add(shards.numberOf(id)));
+      return scrub();
+    });
+  }
+
   /** Returns whether a persistence id has, or had, events or a durable state. */
   private CompletionStage<Boolean> hasData(String id) {
+    return hasData(id, _ -> true);
+  }
+
+  private CompletionStage<Boolean> hasData(String id, Predicate<StateRecord> counts) {
     Query state = Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)).build();
     return shards
         .of(id)
         .newest(id, 0)
         .thenCombine(
             shards.of(id).read(state),
-            (events, states) -> events.getDone().getNewest() > 0 || states.getItemsCount() > 0);
+            (events, states) -> events.getDone().getNewest() + events.getDone().getSkippedTo() > 0 || states.getItemsList().stream().map(StateStorage::parse).anyMatch(counts));
   }
 
   /**
@@ -133,7 +153,7 @@ final class Erasure {
     EraseEntity entity = EraseEntity.newBuilder().setType(type).setEntityId(entityId).build();
     Supplier<CompletionStage<Reply>> stop =
         () -> write(shards.of(key), Command.newBuilder().setEraseEntity(entity));
-    return anyHasData(ids)
+    return any(ids, this::hasData)
         .thenCompose(hasData ->
             hasData
                 ? stop.get().thenCompose(done -> eraseAll(ids)).thenApply(known -> true)
@@ -152,10 +172,10 @@ final class Erasure {
         .thenCompose(known -> scrub());
   }
 
-  private CompletionStage<Boolean> anyHasData(List<String> ids) {
+  private static CompletionStage<Boolean> any(List<String> ids, Function<String, CompletionStage<Boolean>> test) {
     CompletionStage<Boolean> any = CompletableFuture.completedStage(false);
     for (String id : ids) {
-      any = any.thenCompose(found -> found ? CompletableFuture.completedStage(true) : hasData(id));
+      any = any.thenCompose(found -> found ? CompletableFuture.completedStage(true) : test.apply(id));
     }
     return any;
   }

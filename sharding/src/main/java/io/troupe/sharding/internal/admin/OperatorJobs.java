@@ -128,11 +128,7 @@ public final class OperatorJobs {
               .shards()
               .migrationGate()
               .newest(shards)
-              .thenCompose(migration -> {
-                Erasure.requireLastingDuring(migration, persistenceIds);
-                return new Erasure(job, store.ring().client(), shards, isReachable, steps)
-                    .run(type, entityId, persistenceIds);
-              });
+              .thenCompose(migration -> new Erasure(job, store.ring().client(), shards, isReachable, steps).run(type, entityId, persistenceIds, migration));
         });
   }
 
@@ -231,7 +227,7 @@ public final class OperatorJobs {
         (job, shards) -> {
           requireOpen();
           return new RehearsalRun(
-                  system, plan, job, /* sourceFollows= */ false, /* copiesBytes= */ false)
+                  system, plan, _ -> plan.source(), job, /* sourceFollows= */ false, /* copiesBytes= */ false)
               .run();
         });
   }

@@ -77,6 +77,7 @@ public enum FindingCode {
   STORE_CLOSED(WARNING),
   MIGRATION_BEHIND(WARNING),
   DATABASE_DIFFERS(CRITICAL),
+  OLD_NODE_RUNS(CRITICAL),
   READER_BEHIND(WARNING),
 
   // The application and its settings

@@ -12,12 +12,12 @@ public enum PluginKind {
   STATES("durable-state", "state", DurableStateStoreProvider.class);
 
   private final String ownId;
-  private final String defaultKey;
+  private final String pekkosName;
   private final Class<?> type;
 
   PluginKind(String troupesName, String pekkosName, Class<?> type) {
     this.ownId = "troupe.sharding." + troupesName;
-    this.defaultKey = "pekko.persistence." + pekkosName + ".plugin";
+    this.pekkosName = pekkosName;
     this.type = type;
   }
 
@@ -26,9 +26,14 @@ public enum PluginKind {
     return ownId;
   }
 
+  /** Returns the name of the kind in the settings of Pekko. */
+  public String pekkosName() {
+    return pekkosName;
+  }
+
   /** Returns the id of the plugin of an actor that names none; it may be empty. */
   public String defaultId(Config config) {
-    return config.getString(defaultKey);
+    return config.getString("pekko.persistence." + pekkosName + ".plugin");
   }
 
   boolean includes(Class<?> plugin) {

@@ -1,92 +1,118 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.sharding.CopySource;
-import io.troupe.sharding.EventCopy.Copied;
+import java.util.ArrayList;
+import io.troupe.sharding.internal.migration.tables.ChangeLog;
+import io.troupe.sharding.internal.migration.copy.from.ChangedIds;
 import io.troupe.sharding.internal.migration.copy.Copies;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
-import io.troupe.sharding.internal.node.job.Job;
-import java.io.IOException;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.io.IOException;
+import io.troupe.sharding.internal.node.job.Job;
 import java.util.List;
+import java.util.Map;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import java.util.Optional;
+import io.troupe.sharding.internal.base.PluginKind;
+import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import java.util.Set;
-import java.util.stream.Stream;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+
+import io.troupe.sharding.internal.migration.tables.ChangeLog.Change;
 
 /** The rounds in which the store follows the database. Not thread-safe; all methods block. */
 final class ForwardCopy {
-  /**
-   * A search for snapshots and deletions reads whole tables, so it gets a twentieth of the time.
-   */
-  private static final int SEARCH_PAUSE_FACTOR = 20;
-
-  private static final long LEAST_SEARCH_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final int MAX_CHANGES = 20_000;
   private static final int MAX_WARNINGS = 20;
-
-  /** The ids that a round reads. */
-  enum Depth {
-    /** The ids with new events. */
-    EVENTS,
-    /** The ids with any change. */
-    CHANGES,
-    WHOLE
-  }
 
   private final Copies copies;
   private final WorkerRecord record;
-  private final UnorderedChanges unordered = new UnorderedChanges();
-  private long nextSearchNanos;
+  private final OldDatabase database;
+  private final DatabaseMarks marks;
 
-  ForwardCopy(Copies copies, WorkerRecord record) {
+  /** The number of this object's seal, by which the shards refuse all earlier copies; 0 before. */
+  private long worker;
+
+  private volatile boolean hasChanged;
+
+  ForwardCopy(Copies copies, WorkerRecord record, OldDatabase database, DatabaseMarks marks) {
     this.copies = copies;
     this.record = record;
-    this.nextSearchNanos = record.nowNanos();
+    this.database = database;
+    this.marks = marks;
   }
 
-  /** Copies, and returns whether the store has changed. */
-  boolean round(OldDatabase database, Depth depth, Job job) throws IOException {
-    long beganMillis = record.nowMillis();
-    Optional<Set<String>> more = idsWithoutNewEvents(database, depth);
-    more.ifPresent(ids -> ids.addAll(record.read().getRefusedMap().keySet()));
-    CopySource source =
-        more.map(ids -> database.plugins().onlyChanges().withIds(ids)).orElse(database.plugins());
-    // Only an id that no longer fitted can have been erased here, so the database has a new one.
-    StoreRecords store = new StoreRecords(record.shards(), /* leavesOutErased= */ false);
-    Copied copied = copies.copyFrom(source, database.tables(), store, job);
-    unordered.noteCopied();
-    record.endRound(now -> {
-      List<String> warnings =
-          Stream.concat(
-                  now.getWarningsList().stream(),
-                  copied.warnings().stream().filter(any -> more.isEmpty()))
-              .map(OldDatabase::withUsersIds)
-              .distinct()
-              .limit(MAX_WARNINGS)
-              .toList();
-      now.setCurrentAt(beganMillis)
-          .clearRefused()
-          .putAllRefused(copied.refused())
-          .clearWarnings()
-          .addAllWarnings(warnings);
-    });
-    return copied.events() + copied.snapshots() + copied.states() > 0;
-  }
-
-  /** Returns empty if all ids must be read. */
-  private Optional<Set<String>> idsWithoutNewEvents(OldDatabase database, Depth depth) {
-    long beganNanos = record.nowNanos();
-    boolean canSearch = UnorderedChanges.canSearch(database);
-    if (depth == Depth.EVENTS && (!canSearch || beganNanos - nextSearchNanos < 0)) {
-      unordered.forgetScan();
-      return Optional.of(new HashSet<>());
-    } else if (!canSearch) {
-      return Optional.empty();
+  /**
+   * Copies what was committed before this call, and returns whether the store has changed.
+   *
+   * @param phase that the marks get first
+   * @param comparesAll without triggers, each call does so
+   */
+  boolean catchUp(String phase, boolean comparesAll, Job job) throws IOException {
+    hasChanged = false;
+    boolean isFirst = worker == 0;
+    if (isFirst) {
+      worker = record.seal(/* isSealed= */ false);
     }
-    unordered.scan(database);
-    Optional<Set<String>> ids = depth == Depth.WHOLE ? Optional.empty() : unordered.ids(database);
-    long now = record.nowNanos();
-    nextSearchNanos =
-        now + Math.max(LEAST_SEARCH_PAUSE_NANOS, SEARCH_PAUSE_FACTOR * (now - beganNanos));
+    boolean isDone = round(phase, comparesAll || marks.logs().isEmpty(), /* retriesRefused= */ isFirst, job);
+    while (!isDone) {
+      isDone = round(phase, /* comparesAll= */ false, /* retriesRefused= */ false, job);
+    }
+    return hasChanged;
+  }
+
+  /** Returns false if there are changes that it has left to the next round. */
+  private boolean round(String phase, boolean comparesAll, boolean retriesRefused, Job job) throws IOException {
+    long beganMillis = record.nowMillis();
+    MigrationRecord now = marks.check(phase);
+    boolean isWhole = comparesAll || now.getComparesAll();
+    Map<ChangeLog, List<Change>> rows = new HashMap<>();
+    marks.logs().forEach(log -> rows.put(log, log.changes(MAX_CHANGES)));
+    ChangedIds changed = idsOf(rows, now.getRefusedMap().keySet(), retriesRefused);
+    Refusals refusals = new Refusals("See to their cause in the database");
+    List<String> warnings = new ArrayList<>(now.getWarningsList());
+    if (isWhole || !changed.isEmpty()) {
+      Copies.Round round =
+          new Copies.Round(
+              Optional.of(changed).filter(_ -> !isWhole),
+              reading -> {
+                marks.during(reading);
+                record.update(marks::save);
+              },
+              refusals);
+      StoreRecords store = new StoreRecords(record.shards(), /* leavesOutErased= */ false, _ -> hasChanged = true, worker);
+      warnings.addAll(copies.copyFrom(database.plugins(), database.tables(), store, round, job).warnings());
+    }
+    now.getRefusedMap().entrySet().stream()
+        .filter(old -> !isWhole && !changed.has(old.getKey()))
+        .forEach(old -> refusals.add(old.getKey(), old.getValue()));
+    boolean hasAll = refusals.leftOutCount() == 0;
+    boolean isDone = hasAll && rows.values().stream().allMatch(some -> some.size() < MAX_CHANGES);
+    record.endRound(next -> {
+      marks.save(next).setComparesAll(false).clearRefused().clearWarnings();
+      refusals.all().forEach((id, why) -> next.putRefused(id, OldDatabase.withUsersIds(why)));
+      warnings.stream().map(OldDatabase::withUsersIds).distinct().limit(MAX_WARNINGS).forEach(next::addWarnings);
+      next.setCurrentAt(isDone ? beganMillis : next.getCurrentAt());
+    });
+    if (hasAll) {
+      rows.forEach(ChangeLog::delete);
+    }
+    return isDone;
+  }
+
+  /** A refused id is read whole, as the store may lack any part of it. */
+  private static ChangedIds idsOf(Map<ChangeLog, List<Change>> rows, Set<String> refused, boolean retriesRefused) {
+    ChangedIds ids = new ChangedIds(new HashMap<>(), new HashSet<>());
+    rows.forEach((log, changes) -> changes.forEach(change -> {
+      if (log.kind() == PluginKind.STATES) {
+        ids.states().add(change.id());
+      } else {
+        ids.histories().merge(change.id(), log.kind() == PluginKind.JOURNAL ? Math.max(0, change.number()) : Long.MAX_VALUE, Math::min);
+      }
+    }));
+    refused.stream().filter(id -> retriesRefused || ids.has(id)).forEach(id -> {
+      ids.histories().put(id, 0L);
+      ids.states().add(id);
+    });
     return ids;
   }
 }

@@ -1,5 +1,14 @@
 package io.troupe.sharding.internal.migration;
 
+import io.troupe.sharding.internal.migration.tables.ChangeLog;
+import io.troupe.sharding.internal.proto.migration.DatabaseMark;
+import java.util.HashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Migration;
@@ -42,6 +51,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * already is done. Thread-safe.
  */
 public final class MigrationJobs {
+  private static final Logger LOG = LoggerFactory.getLogger(MigrationJobs.class);
   private static final Duration POLL = Duration.ofMillis(100);
 
   /** Changes nothing, and ends a step as done. */
@@ -89,36 +99,40 @@ public final class MigrationJobs {
     return run(
         "start",
         "start the migration",
-        options,
+        StepOptions.of(options, Set.of()),
         progress,
-        job -> beginStoreIfAwaited(job, () -> checkedSource(tags, options, job)),
+        job -> beginStoreIfAwaited(job, () -> checked(tags, options, /* store= */ 0, job)),
         (records, job) -> {
           boolean isNew = isEmpty(records) && records.read().getPhase() == Phase.WAITING;
-          MigrationSource source =
-              isNew || records.read().getPhase() == Phase.COPYING
-                  ? checkedSource(tags, options, job)
-                  : MigrationSource.getDefaultInstance();
-          request(
-              records,
-              Verb.START,
-              options,
-              job,
-              now -> {
-                if (now.getPhase() == Phase.WAITING && !isNew) {
-                  throw refusalIn(Phase.NONE);
-                }
-                requirePhase(
-                    now,
-                    Set.of(Phase.WAITING, Phase.COPYING),
-                    Set.of(Phase.FOLLOWING, Phase.CUT_OVER, Phase.COMPLETE));
-                if (now.getPhase() == Phase.WAITING) {
-                  now.setPhase(Phase.COPYING).setWorker(store.run().self().value());
-                }
-                if (!source.equals(MigrationSource.getDefaultInstance())) {
-                  now.setSource(source);
-                }
-              });
+          Optional<MigrationRecord> checked =
+              isNew || MigrationStatus.isBeforeCutover(records.read())
+                  ? Optional.of(checked(tags, options, gate.store(), job))
+                  : Optional.empty();
+          request(records, Verb.START, StepOptions.of(checked.isPresent() ? options : Set.of(), Set.of()), job, now -> {
+            if (now.getPhase() == Phase.WAITING && !isNew) {
+              throw refusalIn(Phase.NONE);
+            } else if (now.getPhase() == Phase.CUT_OVER && now.getMarksCount() > 0 && !options.contains(Option.NO_TRIGGERS)) {
+              return; // the worker installs what the database has lost
+            }
+            requirePhase(now, Set.of(Phase.WAITING, Phase.COPYING, Phase.FOLLOWING), Set.of(Phase.CUT_OVER, Phase.COMPLETE));
+            if (now.getPhase() == Phase.WAITING) {
+              now.setPhase(Phase.COPYING).setWorker(store.run().self().value());
+            }
+            checked.ifPresent(it -> noteSource(it, options, now));
+          });
         });
+  }
+
+  /** The marks that are known stay, also for a step that is to remove them. */
+  private static void noteSource(MigrationRecord checked, Set<Option> options, MigrationRecord.Builder now) {
+    if (!checked.getSource().equals(now.getSource())) {
+      now.setSource(checked.getSource()).setComparesAll(true).clearVerification();
+    }
+    if (!options.contains(Option.NO_TRIGGERS) || now.getMarksCount() > 0) {
+      Map<String, DatabaseMark> marks = new HashMap<>(checked.getMarksMap());
+      marks.replaceAll(now::getMarksOrDefault);
+      now.clearMarks().putAllMarks(marks);
+    }
   }
 
   private static boolean isEmpty(MigrationStore records) {
@@ -127,25 +141,32 @@ public final class MigrationJobs {
         .allMatch(status -> status.getStage() == LoadStatus.Stage.EMPTY);
   }
 
-  /** An empty source may be the wrong database, whose migration would open an empty store. */
-  private MigrationSource checkedSource(List<String> tags, Set<Option> options, Job job) {
+  /**
+   * Returns a record with the source, and an empty mark for each plugin if all can have triggers. An
+   * empty source may be the wrong database, whose migration would open an empty store.
+   */
+  private MigrationRecord checked(List<String> tags, Set<Option> options, long store, Job job) {
     job.report(new Progress("checking the database", 0, 0));
     StoreContract.COPIES.require(system.classicSystem());
     try {
-      MigrationSource source =
-          OldDatabase.sourceIn(system.classicSystem())
-              .setNamesTags(!tags.isEmpty() || options.contains(Option.NO_TAGS))
-              .addAllTags(tags)
-              .setLeavesUnlistedIds(options.contains(Option.LEAVE_UNLISTED_IDS))
-              .build();
-      try (OldDatabase database = OldDatabase.of(system.classicSystem(), source)) {
+      MigrationRecord.Builder checked =
+          MigrationRecord.newBuilder()
+              .setSource(
+                  OldDatabase.sourceIn(system)
+                      .setNamesTags(!tags.isEmpty() || options.contains(Option.NO_TAGS))
+                      .addAllTags(tags)
+                      .setLeavesUnlistedIds(options.contains(Option.LEAVE_UNLISTED_IDS)));
+      try (OldDatabase database = OldDatabase.of(system, checked.getSource())) {
+        List<ChangeLog> logs = database.tables().changeLogs();
+        DatabaseMarks.requireUnmoved(logs, store);
+        logs.forEach(log -> checked.putMarks(log.pluginId(), DatabaseMark.getDefaultInstance()));
         if (!new Copies(system).indexOf(database.plugins(), database.tables()).hasAnyId()) {
           throw new Refusal(
-              "the database has no event and no state: check its settings, or run `troupe init` to"
-                  + " begin without data");
+              "the database has no event and no state: check its settings, or run `troupe init` to begin without data");
         }
+        database.requireOwnTags();
       }
-      return source;
+      return checked.build();
     } catch (IllegalArgumentException | IllegalStateException unfit) {
       throw new Refusal(OldDatabase.withUsersIds(Job.reasonOf(unfit)));
     }
@@ -155,13 +176,13 @@ public final class MigrationJobs {
     return run(
         "verify",
         "verify the migration",
-        Set.of(),
+        StepOptions.NONE,
         progress,
         (records, job) ->
             request(
                 records,
                 Verb.VERIFY,
-                Set.of(),
+                StepOptions.NONE,
                 job,
                 now -> {
                   requirePhase(now, Set.of(Phase.FOLLOWING, Phase.CUT_OVER), Set.of());
@@ -172,71 +193,47 @@ public final class MigrationJobs {
                 }));
   }
 
-  public CompletionStage<AdminResult<Migration>> cutOver(
-      Set<Option> options, Consumer<Progress> progress) {
-    return run(
-        "cutover",
-        "cut over",
-        options,
-        progress,
-        (records, job) ->
-            request(
-                records,
-                Verb.CUTOVER,
-                options,
-                job,
-                now -> {
-                  requirePhase(
-                      now, Set.of(Phase.FOLLOWING), Set.of(Phase.CUT_OVER, Phase.COMPLETE));
-                  MigrationWorker.requireVerified(now.build(), options::contains);
-                }));
+  public CompletionStage<AdminResult<Migration>> cutOver(Set<Option> chosen, Set<String> leftWorkers, Consumer<Progress> progress) {
+    StepOptions options = StepOptions.of(chosen, leftWorkers);
+    return run("cutover", "cut over", options, progress, (records, job) ->
+        request(records, Verb.CUTOVER, options, job, now -> {
+          requirePhase(now, Set.of(Phase.FOLLOWING), Set.of(Phase.CUT_OVER, Phase.COMPLETE));
+          MigrationStatus.requireNone(MigrationStatus.verificationObstacle(now.build(), options));
+        }));
   }
 
-  public CompletionStage<AdminResult<Migration>> rollBack(
-      Set<Option> options, Consumer<Progress> progress) {
-    return run(
-        "rollback",
-        "roll back",
-        options,
-        progress,
-        (records, job) ->
-            request(
-                records,
-                Verb.ROLLBACK,
-                options,
-                job,
-                now -> {
-                  if (now.getPhase() == Phase.COPYING || now.getPhase() == Phase.FOLLOWING) {
-                    throw new Refusal(
-                        "there was no cutover, so the database is unchanged: just stop these"
-                            + " nodes");
-                  }
-                  requirePhase(
-                      now, Set.of(Phase.CUT_OVER, Phase.ROLLING_BACK), Set.of(Phase.ROLLED_BACK));
-                }));
+  public CompletionStage<AdminResult<Migration>> rollBack(Set<Option> chosen, Set<String> leftWorkers, Consumer<Progress> progress) {
+    StepOptions options = StepOptions.of(chosen, leftWorkers);
+    Set<Phase> fitting = Set.of(Phase.COPYING, Phase.FOLLOWING, Phase.CUT_OVER, Phase.ROLLING_BACK);
+    return run("rollback", "roll back", options, progress, (records, job) ->
+        request(records, Verb.ROLLBACK, options, job, now -> requirePhase(now, fitting, Set.of(Phase.ROLLED_BACK))));
   }
 
   /** Needs no worker, as that may wait for a database that is gone. */
-  public CompletionStage<AdminResult<Migration>> complete(Set<Option> options) {
-    return run(
-        "complete",
-        "complete the migration",
-        options,
-        progress -> {},
-        (records, job) -> {
-          records.update(now -> {
-            requirePhase(now, Set.of(Phase.CUT_OVER), Set.of(Phase.COMPLETE));
-            requireNoRequest(now);
-            MigrationWorker.requireNoneRefused(now.build(), options::contains);
-            job.beginChanges();
-            MigrationRecord done =
-                MigrationRecord.newBuilder()
-                    .setStore(now.getStore())
-                    .setPhase(Phase.COMPLETE)
-                    .build();
-            now.clear().mergeFrom(done);
-          });
-        });
+  public CompletionStage<AdminResult<Migration>> complete(Set<Option> chosen) {
+    StepOptions options = StepOptions.of(chosen, Set.of());
+    return run("complete", "complete the migration", options, _ -> {}, (records, job) -> {
+      MigrationRecord before = records.read();
+      long revision = records.update(now -> {
+        requirePhase(now, Set.of(Phase.CUT_OVER), Set.of(Phase.COMPLETE));
+        requireNoRequest(now);
+        MigrationStatus.requireNone(MigrationStatus.refusedObstacle(now.build(), options));
+        job.beginChanges();
+        now.clear().setStore(gate.store()).setPhase(Phase.COMPLETE);
+      }).revision();
+      if (before.getMarksCount() > 0) {
+        markAsComplete(before, revision);
+      }
+    });
+  }
+
+  /** The cutover has left the fence and a mark, so a database that is away loses nothing by that. */
+  private void markAsComplete(MigrationRecord before, long revision) {
+    try (OldDatabase database = OldDatabase.of(system, before.getSource())) {
+      database.tables().changeLogs().forEach(log -> log.complete(before.getStore(), revision));
+    } catch (IllegalStateException | Refusal failure) {
+      LOG.warn("The migration is complete, but the database keeps the mark of its cutover: {}", Job.reasonOf(failure));
+    }
   }
 
   /** Returns whether {@link #init} must be used, as only its word opens the store. */
@@ -277,7 +274,7 @@ public final class MigrationJobs {
   }
 
   private CompletionStage<AdminResult<Migration>> run(
-      String verb, String action, Set<Option> options, Consumer<Progress> progress, Work work) {
+      String verb, String action, StepOptions options, Consumer<Progress> progress, Work work) {
     return run(
         verb, action, options, progress, job -> CompletableFuture.completedStage(true), work);
   }
@@ -285,14 +282,15 @@ public final class MigrationJobs {
   private CompletionStage<AdminResult<Migration>> run(
       String verb,
       String action,
-      Set<Option> options,
+      StepOptions options,
       Consumer<Progress> progress,
       JobRunner.FirstStep first,
       Work work) {
     Order order = Order.of("migrate-" + verb, action);
+    List<String> given = Stream.concat(options.request().getOptionsList().stream(), options.request().getLeftWorkersList().stream()).toList();
     return runner.runBlocking(
         JobKind.MIGRATION,
-        options.isEmpty() ? order : order.with("options", new TreeSet<>(options)),
+        given.isEmpty() ? order : order.with("options", given),
         progress,
         first,
         (job, shards) -> {
@@ -320,16 +318,15 @@ public final class MigrationJobs {
   private void request(
       MigrationStore records,
       Verb verb,
-      Set<Option> options,
+      StepOptions options,
       Job job,
       Consumer<MigrationRecord.Builder> check)
       throws InterruptedException {
     MigrationRequest own =
-        MigrationRequest.newBuilder()
+        options.request().toBuilder()
             .setVerb(verb)
             .setNumber(store.run().newRequest())
             .setIsOpen(true)
-            .addAllOptions(options.stream().map(Option::name).sorted().toList())
             .build();
     MigrationRecord now =
         records
@@ -337,7 +334,9 @@ public final class MigrationJobs {
               check.accept(next);
               MigrationRequest last = next.getRequest();
               if (!last.getIsOpen() || last.getVerb() != verb) {
-                requireNoRequest(next);
+                if (verb != Verb.ROLLBACK || last.getVerb() != Verb.START) {
+                  requireNoRequest(next);
+                }
                 next.setRequest(own);
               }
               job.beginChanges();
@@ -350,7 +349,7 @@ public final class MigrationJobs {
       job.report(
           statusOf(now)
               .progress()
-              .orElse(new Progress("node " + now.getWorker() + " works on it", 0, 0)));
+              .orElse(new Progress(now.getProblem().isEmpty() ? "node " + now.getWorker() + " works on it" : "trying again, as " + now.getProblem(), 0, 0)));
       Thread.sleep(POLL.toMillis());
     }
     String failure = now.getRequest().getFailure();
@@ -358,7 +357,7 @@ public final class MigrationJobs {
       throw new IllegalStateException("another step has followed it");
     } else if (!failure.isEmpty()) {
       // A copy that has begun goes on by itself.
-      throw verb == Verb.START ? new IllegalStateException(failure) : new Refusal(failure);
+      throw verb == Verb.START && !now.getRequest().getIsRefused() ? new IllegalStateException(failure) : new Refusal(failure);
     }
   }
 

@@ -1,5 +1,9 @@
 package io.troupe.sharding.internal.migration;
 
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.node.job.Refusal;
+import java.util.stream.Stream;
+
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Migration;
 import io.troupe.sharding.Progress;
@@ -41,6 +45,11 @@ public final class MigrationStatus {
             .map(MigrationStatus::resultOf),
         new TreeMap<>(record.getRefusedMap()),
         warningsOf(record),
+        record.getMarksCount() > 0,
+        record.getWorkersList().stream()
+            .map(it -> new Migration.Worker(it.getName(), it.getLag(), Optional.of(it.getProblem()).filter(why -> !why.isEmpty())))
+            .toList(),
+        record.getPhase() == Phase.FOLLOWING ? obstacles(record, StepOptions.NONE).toList() : List.of(),
         new TreeMap<>(record.getOffsetsMap()),
         record.getStatementsList(),
         nextAfter(record));
@@ -56,7 +65,8 @@ public final class MigrationStatus {
   }
 
   private static Optional<Duration> lagOf(MigrationRecord record, long nowMillis) {
-    return hasWork(record) && record.getCurrentAt() > 0
+    boolean follows = hasWork(record) && (record.getMarksCount() > 0 || !isBeforeCutover(record));
+    return follows && record.getCurrentAt() > 0
         ? Optional.of(Duration.ofMillis(Math.max(0, nowMillis - record.getCurrentAt())))
         : Optional.empty();
   }
@@ -74,6 +84,7 @@ public final class MigrationStatus {
 
   private static List<String> warningsOf(MigrationRecord record) {
     List<String> warnings = new ArrayList<>(record.getWarningsList());
+    warnings.addAll(record.getLeftBehindList());
     if (record.getHasErasures()) {
       warnings.add(
           "an erasure does not reach the database: remove the rows of the erased entities there,"
@@ -90,16 +101,63 @@ public final class MigrationStatus {
             == 0;
   }
 
+  static boolean isBeforeCutover(MigrationRecord record) {
+    return record.getPhase() == Phase.COPYING || record.getPhase() == Phase.FOLLOWING;
+  }
+
+  /** Returns why a cutover would be refused, each with its remedy. */
+  static Stream<String> obstacles(MigrationRecord record, StepOptions options) {
+    Stream<String> ofWorkers =
+        record.getWorkersList().stream()
+            .filter(it -> !it.getProblem().isEmpty() && !options.leaves(it.getName()))
+            .map(it -> "the worker %s: %s%s".formatted(Printable.of(it.getName()), it.getProblem(), adviceFor(it.getName())));
+    return Stream.of(verificationObstacle(record, options), refusedObstacle(record, options), ofWorkers).flatMap(it -> it);
+  }
+
+  static String adviceFor(String worker) {
+    return ". If it does not catch up, as when it is retired, add --leave-worker " + Printable.of(worker);
+  }
+
+  static Stream<String> verificationObstacle(MigrationRecord record, StepOptions options) {
+    String why = record.hasVerification() ? "the last verification has not found all entities the same" : "the migration is not verified";
+    return Stream.of(why + ": run `troupe migrate verify`, or go on with --unverified")
+        .filter(_ -> !isVerified(record) && !options.has(Migration.Option.UNVERIFIED));
+  }
+
+  static Stream<String> refusedObstacle(MigrationRecord record, StepOptions options) {
+    return Stream.of(
+            "the two sides differ for the ids that `troupe migrate status` lists as refused (%d). See to them, or go on with --leave-refused-ids"
+                .formatted(record.getRefusedCount()))
+        .filter(_ -> record.getRefusedCount() > 0 && !options.has(Migration.Option.LEAVE_REFUSED_IDS));
+  }
+
+  static void requireNone(Stream<String> obstacles) {
+    List<String> all = obstacles.toList();
+    if (!all.isEmpty()) {
+      throw new Refusal(all.getFirst() + (all.size() > 1 ? ". There are %d more obstacles".formatted(all.size() - 1) : ""));
+    }
+  }
+
+  /** Refuses a misspelt name, which would leave out no worker. */
+  static void requireKnown(StepOptions options, List<String> workers) {
+    requireNone(
+        options.request().getLeftWorkersList().stream()
+            .filter(name -> workers.stream().noneMatch(worker -> StepOptions.isNameOf(name, worker)))
+            .map(name -> "no worker or projection has the name %s: see `troupe migrate status`".formatted(Printable.of(name))));
+  }
+
   private static String nextAfter(MigrationRecord record) {
     boolean hasRefused = record.getRefusedCount() > 0;
     return switch (record.getPhase()) {
       case NONE, COMPLETE, UNRECOGNIZED ->
           "nothing: the store is open, and leaves the database alone";
       case WAITING -> "run `troupe migrate start`, or `troupe init` to begin without data";
-      case COPYING -> "wait for the copy: `troupe migrate start` shows its progress";
+      case COPYING -> record.getStatementsCount() > 0
+          ? "have the tables' owner run the statements, and run `troupe migrate start`"
+          : "wait for the copy: `troupe migrate start` shows its progress";
       case FOLLOWING -> {
         if (hasRefused) {
-          yield "see to the refused ids, which each round tries again";
+          yield "see to the refused ids in the database, and run `troupe migrate verify`";
         } else if (isVerified(record)) {
           yield "let the old cluster's projections catch up, stop it, and run `troupe migrate"
               + " cutover`";
@@ -114,12 +172,9 @@ public final class MigrationStatus {
               : "send the requests to these nodes. Later, run `troupe migrate complete`, or `troupe"
                   + " migrate rollback`";
       case ROLLING_BACK -> "wait for the rollback: `troupe migrate rollback` shows its progress";
-      case ROLLED_BACK ->
-          "stop these nodes, %s, and start the old cluster"
-              .formatted(
-                  record.getStatementsCount() > 0
-                      ? "run the statements in the database"
-                      : "give each projection the offset of its tag");
+      case ROLLED_BACK -> record.getStatementsCount() > 0
+          ? "stop these nodes, run the statements in the database, and start the old cluster"
+          : "stop these nodes. The old cluster may run";
     };
   }
 
@@ -134,7 +189,12 @@ public final class MigrationStatus {
                   + " entities concerned",
               "stop the old cluster if it runs. `troupe migrate status` lists the ids"));
     }
-    if (hasWork(record)
+    if (isCutOver && record.getHasOldNode()) {
+      problems.add(
+          FindingCode.OLD_NODE_RUNS.of(
+              "a node of the old cluster has tried to store an offset, so the database no longer follows the store",
+              "stop that node, and run `troupe migrate verify`"));
+    } else if (hasWork(record)
         && (!record.getProblem().isEmpty()
             || lagOf(record, nowMillis).filter(lag -> lag.compareTo(MAX_LAG) > 0).isPresent())) {
       problems.add(

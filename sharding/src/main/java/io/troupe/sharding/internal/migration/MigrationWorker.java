@@ -1,54 +1,39 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.actors.spi.Stages;
-import io.troupe.sharding.CopySource;
-import io.troupe.sharding.Migration.Option;
-import io.troupe.sharding.Progress;
+import org.apache.pekko.actor.typed.ActorSystem;
 import io.troupe.sharding.internal.base.Backoff;
-import io.troupe.sharding.internal.migration.ForwardCopy.Depth;
-import io.troupe.sharding.internal.migration.copy.Copies;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
-import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.node.job.Blocking;
+import java.util.concurrent.CancellationException;
+import io.troupe.sharding.internal.migration.tables.ChangeLog;
+import java.util.function.Consumer;
+import io.troupe.sharding.internal.migration.copy.Copies;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import io.troupe.actors.spi.Feature;
+import java.util.concurrent.FutureTask;
+import java.io.IOException;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.JobKind;
-import io.troupe.sharding.internal.node.job.Refusal;
-import io.troupe.sharding.internal.node.plugins.journal.Results;
-import io.troupe.sharding.internal.proto.cut.CutPosition;
-import io.troupe.sharding.internal.proto.migration.DatabasePosition;
-import io.troupe.sharding.internal.proto.migration.MigrationRecord;
-import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
-import io.troupe.sharding.internal.proto.migration.MigrationRequest;
-import io.troupe.sharding.internal.proto.migration.MigrationVerification;
-import io.troupe.sharding.internal.proto.rows.ReadCalls;
-import io.troupe.sharding.internal.proto.rows.ReadStuck;
-import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.store.Query;
-import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.internal.proto.store.Seal;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.Sequence;
-import org.apache.pekko.persistence.query.TimeBasedUUID;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.proto.migration.MigrationRequest;
+import io.troupe.sharding.internal.proto.migration.MigrationSource;
+import io.troupe.sharding.internal.proto.migration.MigrationVerification;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.node.job.Refusal;
+import java.util.concurrent.Semaphore;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.tables.Tables;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
+
+import io.troupe.sharding.Migration.Option;
 
 /**
  * Carries a migration out, on the thread of the node that its record names: it answers the
@@ -60,33 +45,36 @@ final class MigrationWorker implements Runnable {
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final Backoff AFTER_FAILURE = new Backoff(PAUSE, Duration.ofSeconds(5));
 
-  /** The source must not change for so long before a cutover. */
-  private static final Duration QUIET = Duration.ofSeconds(2);
+  /** A request waits so many failures out, which take half a minute. */
+  private static final int MAX_FAILURES_OF_REQUEST = 8;
 
-  /** A rollback gives the projections so many pauses to handle the last events. */
-  private static final int PAUSES_FOR_PROJECTIONS = 15;
+  /** The dry runs get at most a twentieth of the time. */
+  private static final int DRY_RUN_PAUSE_FACTOR = 20;
+
+  /** What works on one set of connections. A failure or a request begins with new ones. */
+  private record Parts(OldDatabase database, DatabaseMarks marks, ForwardCopy forward, Cutover cutover) {}
 
   private final ActorSystem<?> system;
   private final WorkerRecord record;
   private final Copies copies;
-  private final ForwardCopy forward;
   private final Verifier verifier;
-  private Job job;
-
-  /** The number of the request with which the present step has begun. */
-  private long requestNumber;
-
   private final Semaphore wakeUps = new Semaphore(0);
-  private @Nullable OldDatabase database;
+  private @Nullable Parts parts;
   private @Nullable ReverseCopy reverse;
+
+  /** Counts those of the last request, or of the rounds since. */
+  private int failures;
+
+  private long lastRequest;
+  private boolean isDryRunDue = true;
+  private long nextDryRunNanos;
 
   MigrationWorker(ActorSystem<?> system, MigrationStore store) {
     this.system = system;
     this.record = new WorkerRecord(store);
     this.copies = new Copies(system);
-    this.forward = new ForwardCopy(copies, record);
     this.verifier = new Verifier(system);
-    this.job = jobOf(record.reporter());
+    this.nextDryRunNanos = record.nowNanos();
   }
 
   private Job jobOf(Consumer<Progress> progress) {
@@ -108,17 +96,15 @@ final class MigrationWorker implements Runnable {
     wakeUps.release();
   }
 
+
   /** Returns when the work has ended, is another node's, or the store does not answer. */
   @Override
   public void run() {
     try {
-      for (int failures = 0; ; ) {
+      while (true) {
         long beganNanos = record.nowNanos();
-        failures = step() ? 0 : failures + 1;
-        long pause =
-            failures > 0
-                ? AFTER_FAILURE.pause(failures - 1L).toNanos()
-                : PAUSE.toNanos() - (record.nowNanos() - beganNanos);
+        step();
+        long pause = failures > 0 ? AFTER_FAILURE.pause(failures - 1L).toNanos() : PAUSE.toNanos() - (record.nowNanos() - beganNanos);
         var _ = wakeUps.tryAcquire(Math.max(pause, PAUSE.toNanos() / 10), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException | RuntimeException ended) {
@@ -128,133 +114,108 @@ final class MigrationWorker implements Runnable {
     }
   }
 
-  /** Returns whether the step has succeeded. */
-  private boolean step() throws InterruptedException {
-    MigrationRecord now = record.read();
+  private void step() throws InterruptedException {
+    MigrationRecord now = record.beginStep();
     if (verifier.isOutdated(now.getVerification())) {
-      now = record.update(MigrationRecord.Builder::clearVerification).record();
+      record.update(MigrationRecord.Builder::clearVerification);
     }
     MigrationRequest request = now.getRequest();
-    requestNumber = request.getNumber();
-    job = jobOf(record.reporter());
+    if (request.getIsOpen() && request.getNumber() != lastRequest) {
+      lastRequest = request.getNumber();
+      failures = 0;
+      disconnect();
+    }
+    Job job = jobOf(record.reporter());
     try {
       if (request.getIsOpen()) {
-        carryOut(request, now);
+        carryOut(request.getVerb(), new StepOptions(request), job);
       } else {
-        follow(now, job);
+        follow(job);
         if (record.read().hasStep()) {
           record.update(MigrationRecord.Builder::clearStep);
         }
       }
-      return true;
+      failures = 0;
     } catch (CancellationException ended) {
       throw ended;
     } catch (IOException | RuntimeException | LinkageError failure) {
       fail(request, failure);
-      return failure instanceof Refusal;
     }
   }
 
-  private void carryOut(MigrationRequest request, MigrationRecord now)
-      throws IOException, InterruptedException {
-    Predicate<Option> allows = option -> request.getOptionsList().contains(option.name());
-    switch (request.getVerb()) {
-      case START -> {
-        disconnect(); // the request may name other tags
-        follow(now, job);
-        answer(next -> {});
-      }
-      case VERIFY -> verify(now);
-      case CUTOVER -> {
-        requireVerified(now, allows);
-        cutOver(allows);
-      }
-      case ROLLBACK -> rollBack(now, allows);
-      case UNRECOGNIZED ->
-          throw new Refusal("a later release of Troupe has asked: upgrade all nodes");
+  private void carryOut(Verb verb, StepOptions options, Job job) throws IOException, InterruptedException {
+    switch (verb) {
+      case START -> start(options, job);
+      case VERIFY -> verify(job);
+      case CUTOVER -> parts().cutover().run(options, job);
+      case ROLLBACK -> rollBack(options, job);
+      case UNRECOGNIZED -> throw new Refusal("a later release of Troupe has asked: upgrade all nodes");
     }
   }
 
-  private void follow(MigrationRecord now, Job reporting) throws IOException {
-    if (now.getPhase() == Phase.COPYING) {
-      forward.round(database(), Depth.WHOLE, reporting);
-      record.update(next -> next.setPhase(Phase.FOLLOWING));
-    } else if (now.getPhase() == Phase.FOLLOWING) {
-      forward.round(database(), Depth.EVENTS, reporting);
-    } else {
-      reverse().round(/* retriesRefused= */ false, reporting);
-    }
-  }
-
-  /** Another request may have taken the place of a verification. */
-  private boolean isStillAsked(MigrationRequest request) {
-    return request.getIsOpen() && request.getNumber() == requestNumber;
-  }
-
-  private void answer(Consumer<MigrationRecord.Builder> change) {
-    record.update(next -> {
-      if (isStillAsked(next.getRequest())) {
-        change.accept(next.clearStep());
-        next.getRequestBuilder().setIsOpen(false);
-      }
-    });
-  }
-
-  /**
-   * A failed request is answered, so that it does not take effect when nobody expects it any more.
-   */
-  private void fail(MigrationRequest request, Throwable failure) {
-    String why = OldDatabase.withUsersIds(Job.reasonOf(failure));
-    MigrationRecord now = record.read();
-    if (!(failure instanceof Refusal)) {
+  private void start(StepOptions options, Job job) throws IOException {
+    if (options.has(Option.NO_TRIGGERS) && record.read().getMarksCount() > 0) {
+      parts().marks().remove();
+      record.update(next -> next.clearMarks().clearStatements());
       disconnect();
-      if (now.getProblem().isEmpty()) {
-        LOG.warn("The migration cannot copy, and tries again: {}", why);
-        LOG.debug("The migration has failed", failure);
-      }
     }
-    if (now.getPhase() == Phase.ROLLING_BACK) {
-      seal(/* isSealed= */ false);
+    parts().marks().install();
+    if (parts().marks().logs().isEmpty()) {
+      record.update(next -> next.setComparesAll(true));
     }
-    record.update(next -> {
-      next.clearStep();
-      if (!(failure instanceof Refusal && request.getIsOpen())) {
-        next.setProblem(why);
-      }
-      if (isStillAsked(next.getRequest())) {
-        next.setPhase(next.getPhase() == Phase.ROLLING_BACK ? Phase.CUT_OVER : next.getPhase());
-        next.getRequestBuilder().setIsOpen(false).setFailure(why);
-      }
-    });
+    follow(job);
+    record.answer(MigrationRecord.Builder::clearStatements);
+  }
+
+  /** Without triggers, the store gets the database's changes only from the operator's steps. */
+  private void follow(Job job) throws IOException {
+    MigrationRecord now = record.read();
+    if (now.getPhase() == Phase.CUT_OVER) {
+      reverse().round(/* comparesAll= */ false, job);
+      return;
+    }
+    Parts all = parts();
+    all.cutover().undo();
+    if (!all.marks().logs().isEmpty() || now.getComparesAll() || now.getPhase() == Phase.COPYING) {
+      isDryRunDue |= all.forward().catchUp(ChangeLog.FOLLOWING, now.getPhase() == Phase.COPYING, job);
+    }
+    if (now.getPhase() == Phase.COPYING) {
+      record.update(next -> next.setPhase(Phase.FOLLOWING));
+    }
+    long beganNanos = record.nowNanos();
+    boolean isAnyBehind = now.getWorkersList().stream().anyMatch(it -> !it.getProblem().isEmpty());
+    if ((now.getRequest().getVerb() == Verb.START && record.isAsked(now)) || ((isDryRunDue || isAnyBehind) && beganNanos - nextDryRunNanos >= 0)) {
+      all.cutover().dryRun();
+      isDryRunDue = false;
+      nextDryRunNanos = beganNanos + DRY_RUN_PAUSE_FACTOR * (record.nowNanos() - beganNanos);
+    }
   }
 
   /** The rounds go on beside the comparison, which may take hours. */
-  private void verify(MigrationRecord now) throws IOException, InterruptedException {
-    boolean isCutOver = now.getPhase() == Phase.CUT_OVER;
+  private void verify(Job job) throws IOException, InterruptedException {
+    boolean isCutOver = record.update(next -> next.setHasOldNode(false)).record().getPhase() == Phase.CUT_OVER;
     if (isCutOver) {
-      reverse().round(/* retriesRefused= */ true, job);
+      reverse().round(/* comparesAll= */ true, job);
     } else {
-      forward.round(database(), Depth.WHOLE, job); // so an id is behind only if it is in use
+      parts().forward().catchUp(ChangeLog.FOLLOWING, /* comparesAll= */ true, job);
+      parts().cutover().dryRun();
     }
-    CopySource plugins = database().plugins();
+    MigrationSource source = record.read().getSource();
     Job comparing = jobOf(record.reporter());
-    Tables tables = database().tables();
-    boolean copiesBytes =
-        plugins.journal().isPresent() == tables.events(Tables.Use.READING).isPresent()
-            && plugins.snapshotStore().isPresent()
-                == tables.snapshots(Tables.Use.READING).isPresent()
-            && plugins.stateStore().isPresent() == tables.states(Tables.Use.READING).isPresent();
     FutureTask<MigrationVerification> comparison =
-        new FutureTask<>(() -> verifier.run(plugins, comparing, isCutOver, copiesBytes));
+        new FutureTask<>(() -> {
+          try (OldDatabase own = OldDatabase.of(system, source)) {
+            return verifier.run(own, comparing, isCutOver);
+          }
+        });
     Blocking.newThread(comparison).start();
     try {
-      while (isStillAsked(record.read().getRequest())) {
+      while (record.isAsked(record.read())) {
         try {
           MigrationVerification found = comparison.get(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
-          answer(next -> next.setVerification(found));
-          return;
-        } catch (TimeoutException goesOn) {
-          follow(now, jobOf(progress -> {}));
+          record.answer(next -> next.setVerification(found));
+        } catch (TimeoutException _) {
+          follow(jobOf(_ -> {}));
         } catch (ExecutionException failed) {
           throw Blocking.unchecked(Objects.requireNonNullElse(failed.getCause(), failed));
         }
@@ -264,181 +225,96 @@ final class MigrationWorker implements Runnable {
     }
   }
 
-  private void cutOver(Predicate<Option> allows) throws IOException, InterruptedException {
-    DatabasePosition position = database().position(system.settings().config());
-    long quietFromNanos = record.nowNanos();
-    forward.round(database(), Depth.CHANGES, job);
-    record.show(new Progress("checking that the database has stopped changing", 0, 0));
-    boolean isOrdered = database().tables().orderedEvents().isPresent();
-    TimeUnit.NANOSECONDS.sleep(
-        QUIET.toNanos() - (isOrdered ? record.nowNanos() - quietFromNanos : 0));
-    Depth last = UnorderedChanges.canSearch(database()) ? Depth.CHANGES : Depth.EVENTS;
-    if (forward.round(database(), last, job)
-        || !position.equals(database().position(system.settings().config()))) {
-      throw new Refusal("the database still changes: stop all nodes of the old cluster first");
+  /** Before the cutover, the database has all, and only needs to be rid of the triggers. */
+  private void rollBack(StepOptions options, Job job) throws IOException, InterruptedException {
+    Parts all = parts();
+    if (MigrationStatus.isBeforeCutover(record.read())) {
+      all.cutover().undo();
+      all.marks().remove();
+      record.answer(next -> next.setPhase(Phase.ROLLED_BACK).clearMarks().clearProblem().clearWorkers().clearLeftBehind().clearStatements());
+    } else {
+      StoreRecords store = new StoreRecords(record.shards());
+      new Rollback(record, all.marks(), reverse(), new ProjectionOffsets(system.classicSystem(), all.database(), store)).run(options, job);
     }
-    requireNoneRefused(record.read(), allows);
-    List<String> ofEarlierStore = projections().ofEarlierStore();
-    requireCaughtUp(
-        ofEarlierStore,
-        allows,
-        "It would handle all events again. Run the statements of that store's rollback, or set its"
-            + " offset yourself");
-    List<String> behind = projections().behindDatabase();
-    requireCaughtUp(behind, allows, "Let it catch up in the old cluster");
-    List<String> warnings =
-        Stream.of(projections().warnings(), ofEarlierStore, behind).flatMap(List::stream).toList();
-    boolean follows = !allows.test(Option.NO_FOLLOW);
-    Optional<CutPosition> base =
-        follows
-            ? Optional.of(ReverseCopy.takeBase(system, record.shards(), record.read()))
-            : Optional.empty();
-    answer(next -> {
-      next.setPhase(Phase.CUT_OVER)
-          .setDatabaseFollows(follows)
-          .setAtCutover(position)
-          .setCutoverMillis(record.nowMillis())
-          .setChecked(position);
-      next.clearWarnings().addAllWarnings(warnings).setCurrentAt(follows ? record.nowMillis() : 0);
-      base.ifPresent(next::setBase);
-    });
-  }
-
-  private void rollBack(MigrationRecord now, Predicate<Option> allows)
-      throws IOException, InterruptedException {
-    if (now.getPhase() == Phase.CUT_OVER) {
-      // So most refusals cost no write.
-      requireNothingWaiting(allows);
-      reverse().prepareRollback(job);
-      requireNoneRefused(record.read(), allows);
-    }
-    seal(/* isSealed= */ true);
-    requireNothingWaiting(allows);
-    reverse().round(/* retriesRefused= */ false, job);
-    requireNoneRefused(record.read(), allows);
-    ProjectionOffsets projections = projections();
-    SortedMap<String, Offset> ends = projections.endsNow(now.getAtCutover());
-    ProjectionOffsets.WayBack way = awaitProjections(projections, ends, allows);
-    List<String> warnings =
-        Stream.concat(
-                projections.warnings().stream(),
-                way.behind().stream().map(it -> it + ": set its offset yourself"))
-            .toList();
-    answer(next -> {
-      next.setPhase(Phase.ROLLED_BACK)
-          .addAllStatements(way.statements())
-          .clearWarnings()
-          .addAllWarnings(warnings);
-      ends.forEach((tag, end) -> next.putOffsets(tag, textOf(end)));
-    });
     LOG.warn("The migration is rolled back, and the store takes no more writes: stop all nodes");
   }
 
-  private void requireNothingWaiting(Predicate<Option> allows) {
-    if (allows.test(Option.LEAVE_SENDS_AND_TIMERS)) {
-      return;
+  /** A failed request is answered, so that it does not take effect when nobody expects it any more. */
+  private void fail(MigrationRequest request, Throwable failure) {
+    String why = OldDatabase.withUsersIds(Job.reasonOf(failure));
+    boolean isRefusal = failure instanceof Refusal;
+    MigrationRecord now = record.update(MigrationRecord.Builder::clearStep).record();
+    disconnect();
+    if (now.getRequest().getIsOpen() && !record.isAsked(now)) {
+      return; // it has given way
     }
-    Query.Builder any =
-        Query.newBuilder().setStuck(ReadStuck.newBuilder().setDueBy(Long.MAX_VALUE).setLimit(1));
-    Query.Builder calls = Query.newBuilder().setCalls(ReadCalls.getDefaultInstance());
-    Stream<CompletionStage<Reply>> asked =
-        record.shards().all().stream()
-            .flatMap(shard -> Stream.of(shard.readRows(any), shard.readRows(calls)));
-    if (Blocking.await(Stages.all(asked)).stream()
-        .anyMatch(reply ->
-            reply.getDeliveries().getDeliveriesCount() > 0 || reply.getCalls().getWaiting() > 0)) {
-      throw new Refusal(
-          "sends, timers or calls wait, which a database cannot hold: `troupe deliveries --all`"
-              + " lists them. Let them take effect, or leave them behind with"
-              + " --leave-sends-and-timers");
+    failures++;
+    if (!(isRefusal && request.getIsOpen()) || now.getIsFinal()) {
+      if (now.getProblem().isEmpty()) {
+        LOG.warn("The migration cannot copy, and tries again: {}", why);
+        LOG.debug("The migration has failed", failure);
+      }
+      record.update(next -> next.setProblem(why));
     }
-  }
-
-  private ProjectionOffsets.WayBack awaitProjections(
-      ProjectionOffsets projections, SortedMap<String, Offset> ends, Predicate<Option> allows)
-      throws InterruptedException {
-    ProjectionOffsets.WayBack way = projections.wayBack(ends);
-    for (int pauses = 0; pauses < PAUSES_FOR_PROJECTIONS && !way.behind().isEmpty(); pauses++) {
-      record.show(new Progress("waiting for the projections", 0, 0));
-      Thread.sleep(PAUSE.toMillis());
-      way = projections.wayBack(ends);
-    }
-    requireCaughtUp(way.behind(), allows, "Let it catch up");
-    return way;
-  }
-
-  /** A seal has the revision of the record as its number, so that a late one has no effect. */
-  private void seal(boolean isSealed) {
-    long number = record.update(next -> next.setPhase(Phase.ROLLING_BACK)).revision();
-    Command seal =
-        Command.newBuilder()
-            .setSeal(Seal.newBuilder().setNumber(number).setIsSealed(isSealed))
-            .build();
-    Blocking.await(Stages.all(record.shards().all().stream().map(shard -> shard.write(seal))))
-        .forEach(Results::done);
-  }
-
-  static void requireVerified(MigrationRecord now, Predicate<Option> allows) {
-    if (!MigrationStatus.isVerified(now) && !allows.test(Option.UNVERIFIED)) {
-      throw new Refusal(
-          (now.hasVerification()
-                  ? "the last verification has not found all entities the same"
-                  : "the migration is not verified")
-              + ": run `troupe migrate verify`, or go on with --unverified");
+    if (record.isAsked(now) && !now.getIsFinal() && (isRefusal || failures > MAX_FAILURES_OF_REQUEST)) {
+      giveUp(now);
+      record.answer(next ->
+          next.setPhase(next.getPhase() == Phase.ROLLING_BACK ? Phase.CUT_OVER : next.getPhase())
+              .getRequestBuilder().setFailure(why).setIsRefused(isRefusal));
+      failures = 0;
+      isDryRunDue = true;
     }
   }
 
-  static void requireNoneRefused(MigrationRecord now, Predicate<Option> allows) {
-    if (now.getRefusedCount() > 0 && !allows.test(Option.LEAVE_REFUSED_IDS)) {
-      throw new Refusal(
-          "the two sides differ for the ids that `troupe migrate status` lists as refused (%d). See to them, or go on with --leave-refused-ids"
-              .formatted(now.getRefusedCount()));
+  /** Lets the side that has served before the request take writes again. */
+  private void giveUp(MigrationRecord now) {
+    if (now.getPhase() == Phase.ROLLING_BACK) {
+      record.seal(/* isSealed= */ false);
+    } else if (now.getIsCuttingOver()) {
+      try {
+        parts().cutover().undo();
+      } catch (IllegalStateException | Refusal failure) {
+        LOG.warn("The database may still be fenced. Each round tries to lift the fence", failure);
+        disconnect();
+      }
     }
   }
 
-  private static void requireCaughtUp(List<String> behind, Predicate<Option> allows, String fix) {
-    if (!behind.isEmpty() && !allows.test(Option.LEAVE_PROJECTIONS)) {
-      throw new Refusal(
-          "%s%s. %s, or go on with --leave-projections"
-              .formatted(
-                  behind.getFirst(),
-                  behind.size() > 1 ? ", and %d more likewise".formatted(behind.size() - 1) : "",
-                  fix));
+  private Parts parts() {
+    if (parts == null) {
+      MigrationRecord now = record.read();
+      if (MigrationStatus.isBeforeCutover(now) && !record.shards().all().getFirst().supports(Feature.MIGRATION_FENCE)) {
+        throw new IllegalStateException(Job.reasonOf(Refusal.belowLevel8("a migration")));
+      }
+      OldDatabase database = OldDatabase.of(system, now.getSource());
+      try {
+        List<ChangeLog> logs = now.getMarksCount() == 0 ? List.of() : database.tables().changeLogs();
+        if (logs.size() != now.getMarksCount()) {
+          throw new Refusal("this node cannot use the tables of the migration: give it the plugins' settings and driver");
+        }
+        DatabaseMarks marks = new DatabaseMarks(record, logs);
+        ForwardCopy forward = new ForwardCopy(copies, record, database, marks);
+        parts = new Parts(database, marks, forward, new Cutover(system, record, database, marks, forward));
+      } catch (RuntimeException failure) {
+        database.close();
+        throw failure;
+      }
     }
-  }
-
-  private static String textOf(Offset offset) {
-    return switch (offset) {
-      case Sequence number -> Long.toString(number.value());
-      case TimeBasedUUID uuid -> uuid.value().toString();
-      default -> offset.toString();
-    };
-  }
-
-  private ProjectionOffsets projections() {
-    return new ProjectionOffsets(
-        system.classicSystem(), database(), new StoreRecords(record.shards()));
-  }
-
-  private OldDatabase database() {
-    if (database == null) {
-      database = OldDatabase.of(system.classicSystem(), record.read().getSource());
-    }
-    return database;
+    return parts;
   }
 
   private ReverseCopy reverse() {
     if (reverse == null) {
-      reverse = new ReverseCopy(system, copies, record, database());
+      reverse = new ReverseCopy(system, copies, record, parts().database(), parts().marks());
     }
     return reverse;
   }
 
   @SuppressWarnings("try") // the statement only closes both
   private void disconnect() {
-    try (OldDatabase unusedTables = database;
-        ReverseCopy unusedPlugins = reverse) {
-      database = null;
+    try (OldDatabase _ = parts == null ? null : parts.database();
+        ReverseCopy _ = reverse) {
+      parts = null;
       reverse = null;
     } catch (RuntimeException failure) {
       LOG.debug("The connections to the database could not be closed", failure);

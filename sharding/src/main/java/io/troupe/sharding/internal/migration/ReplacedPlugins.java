@@ -36,7 +36,7 @@ import org.apache.pekko.persistence.state.DurableStateStoreProvider;
  */
 public final class ReplacedPlugins {
   static final String KEY = SwitchSettings.KEY + ".replaces";
-  static final String REAL = "troupe-replaced.";
+  static final String REAL = OtherPlugins.REPLACED;
 
   /** Has the real plugins' ids for each kind. */
   private static final String SOURCES = "troupe-replaced-sources";

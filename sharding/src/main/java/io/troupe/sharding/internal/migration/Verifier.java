@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration;
 
+import io.troupe.sharding.internal.migration.tables.Tables;
+
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
@@ -24,18 +26,13 @@ import org.apache.pekko.actor.typed.Behavior;
  * lacked.
  */
 record Verifier(ActorSystem<?> system) {
-  /**
-   * Blocks, perhaps for hours.
-   *
-   * @param copiesBytes whether the rounds have compared the stored bytes of each id
-   */
-  MigrationVerification run(
-      CopySource database, Job job, boolean databaseFollows, boolean copiesBytes)
-      throws IOException {
+  /** Blocks, perhaps for hours. */
+  MigrationVerification run(OldDatabase database, Job job, boolean databaseFollows) throws IOException {
+    boolean copiesBytes = database.tables().obstacle(Tables.Use.READING).isEmpty();
     var types = types();
     RehearsalRun run =
         new RehearsalRun(
-            system, RehearsalPlan.ofAll(database, types), job, databaseFollows, copiesBytes);
+            system, RehearsalPlan.ofAll(database.plugins(), types), database::pluginsOf, job, databaseFollows, copiesBytes);
     Rehearsal.Result result = run.run();
     MigrationVerification.Builder found =
         MigrationVerification.newBuilder()

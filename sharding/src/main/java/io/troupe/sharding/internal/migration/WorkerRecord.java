@@ -1,5 +1,13 @@
 package io.troupe.sharding.internal.migration;
 
+import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.migration.MigrationRecordOrBuilder;
+import io.troupe.sharding.internal.base.NodeRun;
+import io.troupe.sharding.internal.node.plugins.journal.Results;
+import io.troupe.sharding.internal.proto.store.Seal;
+import io.troupe.actors.spi.Stages;
+
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.node.MigrationGate.Stored;
 import io.troupe.sharding.internal.node.job.Refusal;
@@ -22,12 +30,19 @@ final class WorkerRecord {
 
   private final MigrationStore store;
 
+  /** The number of the request with which the present step has begun. */
+  private volatile long request;
+
   WorkerRecord(MigrationStore store) {
     this.store = store;
   }
 
   Shards shards() {
     return store.shards();
+  }
+
+  NodeRun run() {
+    return store.run();
   }
 
   long nowMillis() {
@@ -49,6 +64,46 @@ final class WorkerRecord {
     });
   }
 
+  /** Begins a step, and returns the record. */
+  MigrationRecord beginStep() {
+    MigrationRecord now = read();
+    request = now.getRequest().getNumber();
+    return now;
+  }
+
+  /** Returns whether the request of this step is open. Another one may have taken its place. */
+  boolean isAsked(MigrationRecordOrBuilder now) {
+    return now.getRequest().getIsOpen() && now.getRequest().getNumber() == request;
+  }
+
+  /** Changes the record and closes the request, unless another one has taken its place. */
+  void answer(Consumer<MigrationRecord.Builder> change) {
+    update(next -> {
+      if (isAsked(next)) {
+        change.accept(next.clearStep());
+        next.getRequestBuilder().setIsOpen(false);
+      }
+    });
+  }
+
+  /** Throws if another request waits for the worker. Does not block. */
+  void giveWayToRequest() {
+    if (store.gate().known().filter(now -> now.getRequest().getIsOpen() && !isAsked(now)).isPresent()) {
+      throw new Refusal("the copy has given way to another step");
+    }
+  }
+
+  /**
+   * Has all shards refuse the writes of earlier copies, and perhaps those of the application. A seal
+   * has a revision of the record as its number, so that a late one has no effect. Returns that.
+   */
+  long seal(boolean isSealed) {
+    long number = update(next -> next.setPhase(isSealed ? Phase.ROLLING_BACK : next.getPhase())).revision();
+    Command seal = Command.newBuilder().setSeal(Seal.newBuilder().setNumber(number).setIsSealed(isSealed)).build();
+    Blocking.await(Stages.all(shards().all().stream().map(shard -> shard.write(seal)))).forEach(Results::done);
+    return number;
+  }
+
   /** Stores the result of a round that has succeeded. */
   void endRound(Consumer<MigrationRecord.Builder> change) {
     update(now -> change.accept(now.clearProblem()));
@@ -59,6 +114,7 @@ final class WorkerRecord {
     long[] shownNanos = {nowNanos()};
     return progress -> {
       store.gate().known().ifPresent(this::requireOwn);
+      giveWayToRequest();
       if (nowNanos() - shownNanos[0] > REPORT_NANOS) {
         show(progress);
         shownNanos[0] = nowNanos();
@@ -66,17 +122,6 @@ final class WorkerRecord {
     };
   }
 
-  /** Throws if a rollback waits for the worker. Does not block. */
-  void giveWayToRollback() {
-    if (store
-        .gate()
-        .known()
-        .filter(now -> now.getPhase() == Phase.CUT_OVER && now.getRequest().getIsOpen())
-        .filter(now -> now.getRequest().getVerb() == Verb.ROLLBACK)
-        .isPresent()) {
-      throw new Refusal("the round has given way to a rollback");
-    }
-  }
 
   /** Stores the progress. */
   void show(Progress progress) {

@@ -136,8 +136,7 @@ public final class CopyRoutes {
             "idList",
             "leaveUnlistedIds",
             "types",
-            "splitTags",
-            "changes");
+            "splitTags");
     CopySource source = sourceOf(body);
     if (source.journal().isEmpty() && source.stateStore().isEmpty()) {
       return Problem.badRequest("Name a \"journal\", a \"stateStore\" or both.").toStage();
@@ -171,7 +170,7 @@ public final class CopyRoutes {
       throw Problem.badRequest("In the field \"types\", " + e.getMessage() + ".").raised();
     }
     source = body.optionalTexts("splitTags").map(source::withSplitTags).orElse(source);
-    return body.flag("changes") ? source.onlyChanges() : source;
+    return source;
   }
 
   private static List<String> pluginsOf(Body body) {

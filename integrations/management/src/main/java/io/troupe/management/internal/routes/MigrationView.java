@@ -24,9 +24,14 @@ record MigrationView(
     int refusedCount,
     Map<String, String> refused,
     List<String> warnings,
+    boolean hasTriggers,
+    List<WorkerView> workers,
+    List<String> obstacles,
     Map<String, String> offsets,
     List<String> statements,
     String next) {
+
+  record WorkerView(String name, long lag, @Nullable String problem) {}
 
   record VerificationView(
       boolean passed,
@@ -63,6 +68,9 @@ record MigrationView(
         now.refused().size(),
         showsData ? now.refused() : Map.of(),
         showsData ? now.warnings() : List.of(),
+        now.hasTriggers(),
+        now.workers().stream().filter(_ -> showsData).map(it -> new WorkerView(it.name(), it.lag(), it.problem().orElse(null))).toList(),
+        now.obstacles().stream().map(why -> showsData ? why : "an obstacle that the role read shows").toList(),
         showsData ? now.offsets() : Map.of(),
         showsData ? now.statements() : List.of(),
         now.next());

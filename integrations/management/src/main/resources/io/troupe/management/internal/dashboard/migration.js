@@ -13,7 +13,7 @@ let isOver = false;
 const value = (text, note, className = '') => el('span', '', el('strong', className, text), el('span', 'note', note));
 
 function differences({verification, refusedCount}) {
-  const found = refusedCount + (verification ? verification.different + verification.failed : 0);
+  const found = refusedCount + (verification ? verification.different + verification.failed + verification.behind : 0);
   const note = verification || found > 0 ? 'differences' : 'not verified';
   return value(verification || found > 0 ? count(found) : '–', note, found > 0 ? 'bad' : '');
 }
@@ -31,6 +31,7 @@ function show(now) {
     ...(progress ? [el('p', 'busy', progress.step, progress.total > 0 ? `: ${count(progress.done)} of ${count(progress.total)}` : '')] : []),
     ...(now.problem ? [el('p', 'bad', now.problem)] : []),
     ...ids.map(([id, why]) => el('p', 'bad', el('code', '', id), `: ${why}`)),
+    ...now.obstacles.slice(0, MAX_IDS).map(why => el('p', 'bad', 'Holds the cutover up: ', ...words(why))),
     el('p', 'note', 'Next: ', ...words(now.next)));
 }
 

@@ -1,5 +1,9 @@
 package io.troupe.sharding.internal.migration.copy;
 
+import java.util.ArrayList;
+import io.troupe.sharding.internal.migration.copy.from.ChangedIds;
+import java.util.function.Consumer;
+
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.base.OwnStates;
@@ -154,7 +158,7 @@ public final class Copies {
     StoreRecords records = new StoreRecords(reader.shards(), /* leavesOutErased= */ true);
 
     try (Tables tables = new Tables(system, source)) {
-      Copied copied = copyFrom(source, tables, records, job);
+      Copied copied = copyFrom(source, tables, records, Round.ofAll(), job);
       TypeFilter types = new TypeFilter(source);
       // An id without a type may have been meant for a chosen one.
       List<String> named =
@@ -164,9 +168,20 @@ public final class Copies {
     }
   }
 
+  /**
+   * What a round of a migration reads.
+   *
+   * @param changed empty for all ids
+   * @param reading runs all reading of the source, which has ended before the first write
+   */
+  public record Round(Optional<ChangedIds> changed, Consumer<Runnable> reading, Refusals refusals) {
+    private static Round ofAll() {
+      return new Round(Optional.empty(), Runnable::run, new Refusals());
+    }
+  }
+
   /** Does the same through tables that stay open, also into a store that is closed. */
-  public Copied copyFrom(CopySource source, Tables tables, StoreRecords records, Job job)
-      throws IOException {
+  public Copied copyFrom(CopySource source, Tables tables, StoreRecords records, Round round, Job job) throws IOException {
     SourceIndex index = indexOf(source, tables);
     Optional<SourceEvents> events =
         source
@@ -174,7 +189,7 @@ public final class Copies {
             .filter(id -> tables.events(Tables.Use.READING).isEmpty())
             .map(id -> OtherPlugins.journalToRead(system, id))
             .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
-    Copied copied = copyFrom(source, index, tables, events, records, job);
+    Copied copied = copyFrom(source, index, tables, events, records, round, job);
     return withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
   }
 
@@ -202,7 +217,7 @@ public final class Copies {
             new Tables(system, CopySource.empty()),
             Optional.of(events),
             new StoreRecords(Blocking.await(store.shards().open()), /* leavesOutErased= */ true),
-            job);
+            Round.ofAll(), job);
     return new Copied(copied.ids(), copied.events(), copied.refused());
   }
 
@@ -211,12 +226,11 @@ public final class Copies {
       SourceIndex index,
       Tables tables,
       Optional<SourceEvents> events,
-      StoreRecords records,
+      StoreRecords records, Round round,
       Job job)
       throws IOException {
     String journal = source.journal().orElse("");
-    boolean comparesBytes = events.isEmpty() && !source.isOnlyChanges();
-    Refusals refusals = new Refusals();
+    Refusals refusals = round.refusals();
     StoreDestination destination =
         new StoreDestination(
             system,
@@ -224,7 +238,7 @@ public final class Copies {
             records,
             journal,
             source.stateStore().orElse(""),
-            comparesBytes,
+            /* comparesBytes= */ events.isEmpty(),
             new ErasedEntities(records, refusals));
     TypeFilter types = new TypeFilter(source);
 
@@ -234,25 +248,20 @@ public final class Copies {
       EntityReads reads =
           new EntityReads(
               system, source, events, tables, staging.spool(), store.shards().maxObjectBytes());
-      List<String> warnings =
-          new PluginSource(
-                  source,
-                  index,
-                  Collations.of(tables),
-                  reads,
-                  records,
-                  staging,
-                  refusals,
-                  job,
-                  notes)
-              .stage();
+      PluginSource plugins = new PluginSource(source, index, tables.collations(), reads, records, staging, refusals, job, notes);
+      List<String> warnings = new ArrayList<>();
+      if (records.isMirror() && round.changed().isEmpty()) {
+        notes.startOver();
+      }
+      round.reading().accept(() -> warnings.addAll(plugins.stage(round.changed())));
+      if (!records.isMirror()) {
+        tables.sliceOffsets().ifPresent(notes::noteSkipped);
+      }
       copy.check();
-      Copied copied = withWarnings(withWarnings(copy.write(), warnings), destination.warnings());
-      List<String> feeds = index.feeds();
-      boolean hasUntagged = copy.hasEventsWithoutRows() && !feeds.contains(SourceIndex.ALL_EVENTS);
-      return feeds.isEmpty() && types.isAll()
-          ? copied
-          : withWarnings(copied, notes.save(Optional.of(copied), hasUntagged, store.run()));
+      Copied copied = copy.write();
+      warnings.addAll(records.isMirror() ? List.of() : destination.warnings());
+      warnings.addAll(journal.isEmpty() && types.isAll() ? List.of() : notes.save(Optional.of(copied), store.run()));
+      return withWarnings(copied, warnings);
     }
   }
 
@@ -288,12 +297,12 @@ public final class Copies {
       try (Tables tables = new Tables(system, plugins);
           PluginDestination destination =
               new PluginDestination(
-                  system, plugins, tables, records, /* comparesWriters= */ false)) {
+                  system, plugins, tables, records, /* isOnlyWriter= */ false)) {
         RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
-        DestinationIndex index = new DestinationIndex(system, plugins);
+        DestinationIndex index = new DestinationIndex(system, plugins, tables);
         Copied copied =
             copyTo(
-                plugins, destination, destination.collations(), index, rows, new Refusals(), job);
+                plugins, destination, tables, index, rows, new Refusals(), job);
         copied = withWarnings(copied, index.noteOffsets(records, store.run(), job));
         return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
       }
@@ -303,20 +312,20 @@ public final class Copies {
   /**
    * Copies all but the ids that are refused already, and leaves the store's notes of offsets alone.
    */
-  public void copyTo(
+  public Copied copyTo(
       CopySource plugins,
       Destination destination,
-      Collations collations,
+      Tables tables,
       Refusals refusals,
       Job job)
       throws IOException {
     RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), /* mayWait= */ true);
-    reader.onLatestCut(() ->
+    return reader.onLatestCut(() ->
         copyTo(
             plugins,
             destination,
-            collations,
-            new DestinationIndex(system, plugins),
+            tables,
+            new DestinationIndex(system, plugins, tables),
             rows,
             refusals,
             job));
@@ -325,7 +334,7 @@ public final class Copies {
   private Copied copyTo(
       CopySource plugins,
       Destination destination,
-      Collations collations,
+      Tables tables,
       DestinationIndex index,
       RowsLeftBehind rows,
       Refusals refusals,
@@ -336,7 +345,7 @@ public final class Copies {
 
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
-        LookAlikes alike = new LookAlikes(collations, staging)) {
+        LookAlikes alike = new LookAlikes(tables.collations(), staging)) {
       reader.read(
           Scope.ALL,
           record -> {

@@ -1,5 +1,10 @@
 package io.troupe.sharding.internal.migration.rehearsal;
 
+import io.troupe.sharding.CopySource;
+import java.util.function.Function;
+import java.util.HashMap;
+import java.util.Map;
+
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.base.StateComparison;
@@ -51,38 +56,52 @@ final class BothSides {
   private final ActorSystem<?> system;
   private final RehearsalPlan plan;
   private final boolean sourceFollows;
-  private final Stores follower;
-  private final Stores leader;
+  private final Function<String, CopySource> pluginsOf;
+  private final Map<List<Optional<String>>, Stores> sources = new HashMap<>();
+  private final Stores troupe;
 
-  BothSides(ActorSystem<?> system, RehearsalPlan plan, boolean sourceFollows) {
+  /** One side of an id, with the plugins of the source that have the id. */
+  private record Side(String id, CopySource source, Stores stores) {}
+
+  BothSides(ActorSystem<?> system, RehearsalPlan plan, Function<String, CopySource> pluginsOf, boolean sourceFollows) {
     this.system = system;
     this.plan = plan;
     this.sourceFollows = sourceFollows;
-    Stores source = new SourceStores(system.classicSystem(), plan.source());
+    this.pluginsOf = pluginsOf;
+    storesOf(plan.source());
     ReadOnlyStores whole =
         ReadOnlyStores.ofCopy(system.classicSystem(), plan.source().snapshotStore().isPresent());
-    Stores troupe = plan.isOfAll() ? whole.acceptingCut(/* isRestored= */ false) : whole;
-    this.follower = sourceFollows ? source : troupe;
-    this.leader = sourceFollows ? troupe : source;
+    this.troupe = plan.isOfAll() ? whole.acceptingCut(/* isRestored= */ false) : whole;
+  }
+
+  private Stores storesOf(CopySource source) {
+    return sources.computeIfAbsent(
+        List.of(source.journal(), source.snapshotStore(), source.stateStore()), _ -> new SourceStores(system.classicSystem(), source));
+  }
+
+  private Side sideOf(String id, boolean isLeader) {
+    CopySource source = pluginsOf.apply(id);
+    return new Side(id, source, isLeader == sourceFollows ? troupe : storesOf(source));
   }
 
   CompletionStage<Trial> begin(String id) {
-    CompletableFuture<Recovered> first = recover(id, follower, Limit.NONE);
+    CompletableFuture<Recovered> first = recover(sideOf(id, /* isLeader= */ false), Limit.NONE);
+ Side leader = sideOf(id, /* isLeader= */ true);
     CompletableFuture<Recovered> second =
-        first.handle((_, _) -> id).thenCompose(_ -> recover(id, leader, Limit.NONE));
+        first.handle((_, _) -> id).thenCompose(_ -> recover(leader, Limit.NONE));
     return second.handle((_, _) -> new Trial(id, first, second));
   }
 
-  private CompletableFuture<Recovered> recover(String id, Stores stores, Limit limit) {
+  private CompletableFuture<Recovered> recover(Side side, Limit limit) {
     return ReplicaHost.get(system)
         .pace()
-        .runSmall(BackgroundWork.SEARCHES, () -> recoverNow(id, stores, limit))
+        .runSmall(BackgroundWork.SEARCHES, () -> recoverNow(side.id, side.source, side.stores, limit))
         .toCompletableFuture();
   }
 
-  private CompletionStage<Recovered> recoverNow(String id, Stores stores, Limit limit) {
+  private CompletionStage<Recovered> recoverNow(String id, CopySource source, Stores stores, Limit limit) {
     StoredRecovery stored =
-        new StoredRecovery(system.classicSystem(), plan.source(), stores, limit);
+        new StoredRecovery(system.classicSystem(), source, stores, limit);
     if (plan.lacksBehavior(id)) {
       return stored.run(id);
     }
@@ -137,7 +156,7 @@ final class BothSides {
 
   /** Compares at the number of the side that follows; empty if the retention was faster. */
   private Optional<Outcome> compareEarlier(String id, Recovered following, Recovered leading) {
-    Recovered earlier = recoverWhole(id, leader, following, leading).orElse(null);
+    Recovered earlier = recoverWhole(sideOf(id, /* isLeader= */ true), following, leading).orElse(null);
     if (earlier == null) {
       return Optional.empty();
     }
@@ -147,7 +166,7 @@ final class BothSides {
     }
     // An old snapshot need not be what today's event handler gives, so both sides must begin
     // alike. That can show a difference, but not that the follower's own snapshot is right.
-    return recoverWhole(id, follower, earlier, following)
+    return recoverWhole(sideOf(id, /* isLeader= */ false), earlier, following)
         .filter(again -> again.snapshot() == earlier.snapshot())
         .map(again -> compare(again, earlier))
         .filter(again -> again.verdict != Verdict.SAME);
@@ -158,9 +177,9 @@ final class BothSides {
    * newest recovery has not missed.
    */
   private Optional<Recovered> recoverWhole(
-      String id, Stores side, Recovered other, Recovered newest) {
+      Side side, Recovered other, Recovered newest) {
     return Blocking.await(
-            recover(id, side, new Limit(other.snapshot(), other.number()))
+            recover(side, new Limit(other.snapshot(), other.number()))
                 .handle((recovered, _) -> Optional.ofNullable(recovered)))
         .filter(it -> it.missing() == 0 || haveSameEvents(it, newest));
   }

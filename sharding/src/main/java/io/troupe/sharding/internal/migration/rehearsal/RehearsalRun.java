@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.rehearsal;
 
+import java.util.function.Function;
+
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
@@ -79,6 +81,7 @@ public final class RehearsalRun {
   private int failuresInRow;
 
   /**
+   * @param pluginsOf gives the plugins of the source that have an id, and may block
    * @param sourceFollows whether the source gets its data from the store, and so may be behind
    * @param copiesBytes whether a migration's rounds compare the stored bytes of all ids, which then
    *     decides for an id whose states cannot be compared
@@ -87,6 +90,7 @@ public final class RehearsalRun {
   public RehearsalRun(
       ActorSystem<?> system,
       RehearsalPlan plan,
+      Function<String, CopySource> pluginsOf,
       Job job,
       boolean sourceFollows,
       boolean copiesBytes) {
@@ -98,7 +102,7 @@ public final class RehearsalRun {
     this.job = job;
     this.copiesBytes = copiesBytes;
     this.types = new TypeFilter(plan.source());
-    this.sides = new BothSides(system, plan, sourceFollows);
+    this.sides = new BothSides(system, plan, pluginsOf, sourceFollows);
   }
 
   public Rehearsal.Result run() throws IOException {

@@ -28,7 +28,6 @@ record StoredRecovery(
   /** Of a longer replay, the earlier events are only counted. */
   private static final int MAX_EVENTS = 10_000;
 
-  private static final Plugin DEFAULT = new Plugin("", Optional.empty());
 
   private record Replay(Optional<Object> snapshot, long eventCount, List<Object> events) {}
 
@@ -36,7 +35,7 @@ record StoredRecovery(
     if (source.journal().isEmpty()) {
       return state(id);
     }
-    Plugin snapshots = stores.snapshotStore(DEFAULT);
+    Plugin snapshots = stores.snapshotStore(ownOf(source.snapshotStore()));
     return new SnapshotClient(system, snapshots.id(), settingsOf(snapshots), OtherPlugins.TIMEOUT)
         .newest(id, limit.snapshot())
         .thenCompose(snapshot -> replay(id, snapshot))
@@ -47,7 +46,7 @@ record StoredRecovery(
   }
 
   private CompletionStage<Recovered> replay(String id, Optional<SelectedSnapshot> snapshot) {
-    Plugin journal = stores.journal(DEFAULT, DEFAULT);
+    Plugin journal = stores.journal(ownOf(source.journal()), ownOf(source.snapshotStore()));
     long after = snapshot.map(it -> it.metadata().sequenceNr()).orElse(0L);
     Deque<Object> events = new ArrayDeque<>();
     long[] count = {0};
@@ -83,5 +82,10 @@ record StoredRecovery(
 
   private static Config settingsOf(Plugin plugin) {
     return plugin.config().orElse(ConfigFactory.empty());
+  }
+
+  /** Returns the plugin that an actor of the source names. If it is replaced, it has its own adapters. */
+  private static Plugin ownOf(Optional<String> ofSource) {
+    return new Plugin(ofSource.orElse("").replace(OtherPlugins.REPLACED, ""), Optional.empty());
   }
 }

@@ -32,6 +32,9 @@ public final class OtherPlugins {
   /** The longest wait for one answer. Journals and snapshot stores give up earlier. */
   public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+  /** Begins the id under which a migration reaches a plugin whose own id means Troupe. */
+  public static final String REPLACED = "troupe-replaced.";
+
   private static final String OWN_PLUGINS = "io.troupe.sharding.plugin.";
   private static final String PEKKOS_LEVELDB = "pekko.persistence.journal.leveldb";
   private static final String PEKKOS_LEVELDB_QUERY = "pekko.persistence.query.journal.leveldb";
@@ -50,7 +53,7 @@ public final class OtherPlugins {
   /**
    * @param needsNoClass gets the id and the kind of a plugin
    */
-  static void check(
+  public static void check(
       ActorSystem system, CopySource plugins, BiPredicate<String, String> needsNoClass) {
     plugins
         .journal()

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.migration.source;
 
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import com.typesafe.config.Config;
 import io.troupe.sharding.CopySource;
 import java.time.Duration;
@@ -36,8 +37,6 @@ public final class QueryIndex implements SourceIndex {
   private static final int QUERIES_MADE_AT_ONCE = 512;
   private static final int QUERIES_RUN_AT_ONCE = 16;
 
-  /** An event that a query by tag gives later than this is found only by a scan of all events. */
-  private static final Duration MAX_DELAY_OF_TAG = Duration.ofMinutes(10);
 
   private record Found(String id, long number, String tag, Offset offset) {}
 
@@ -163,59 +162,40 @@ public final class QueryIndex implements SourceIndex {
     return source.journal().isPresent();
   }
 
-  @Override
-  public List<String> feeds() {
-    if (source.journal().isEmpty() || tags().isEmpty()) {
-      return List.of();
-    } else if (query(CurrentEventsByTagQuery.class).isEmpty()) {
-      warnings.add(source.journal().get() + " has no query by tag: its events arrive without tags");
-      return List.of();
-    }
-    return tags();
-  }
 
-  @Override
-  public Offset scan(String tag, Offset after, EventListener each) {
-    return scanAll(Map.of(tag, after), each).getOrDefault(tag, after);
-  }
+
 
   /**
    * A query of Cassandra ends some seconds after it was made, whenever it runs. So many queries are
    * made at once and share that wait, while few run at once and hold pages in memory.
    */
   @Override
-  public Map<String, Offset> scanAll(Map<String, Offset> after, EventListener each) {
-    Instant settled = Instant.now().minus(MAX_DELAY_OF_TAG);
-    Map<String, Offset> ends = new HashMap<>(after);
-    List<String> tags = List.copyOf(after.keySet());
+  public boolean scan(long after, PlaceListener each) {
+    List<String> tags = tags();
+    if (source.journal().isEmpty() || tags.isEmpty()) {
+      return false;
+    } else if (query(CurrentEventsByTagQuery.class).isEmpty()) {
+      warnings.add(source.journal().get() + " has no query by tag: its events arrive without tags");
+      return false;
+    }
     for (int from = 0; from < tags.size(); from += QUERIES_MADE_AT_ONCE) {
-      List<Source<Found, NotUsed>> queries =
-          tags.stream()
-              .skip(from)
-              .limit(QUERIES_MADE_AT_ONCE)
-              .map(tag -> eventsOf(tag, Objects.requireNonNull(after.get(tag))))
-              .toList();
+      List<Source<Found, NotUsed>> queries = tags.stream().skip(from).limit(QUERIES_MADE_AT_ONCE).map(this::eventsOf).toList();
       BlockingStreams.forEach(
           system,
           Source.from(queries).flatMapMerge(QUERIES_RUN_AT_ONCE, query -> query),
           OtherPlugins.TIMEOUT.multipliedBy(queries.size()),
           event -> {
+            warnIfUnknown(event.offset());
             each.found(event.id(), event.number(), event.tag(), event.offset());
-            ends.put(event.tag(), event.offset());
           });
     }
-    ends.values().forEach(this::warnIfUnknown);
-    if (!ends.isEmpty() && KnownJournal.CASSANDRA.is(system, source.journal().orElseThrow())) {
-      // It asks for each hour after an offset, so a tag without events must move on, too.
-      ends.replaceAll((tag, end) -> TimeOffsets.notBefore(end, settled));
-    }
-    return ends;
+    return true;
   }
 
-  private Source<Found, NotUsed> eventsOf(String tag, Offset after) {
+  private Source<Found, NotUsed> eventsOf(String tag) {
     return query(CurrentEventsByTagQuery.class)
         .orElseThrow()
-        .currentEventsByTag(tag, after)
+        .currentEventsByTag(tag, Offset.noOffset())
         .map(event -> new Found(event.persistenceId(), event.sequenceNr(), tag, event.offset()));
   }
 
@@ -236,6 +216,4 @@ public final class QueryIndex implements SourceIndex {
     return List.copyOf(warnings);
   }
 
-  @Override
-  public void close() {}
 }

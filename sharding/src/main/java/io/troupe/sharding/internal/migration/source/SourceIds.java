@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.source;
 
+import io.troupe.sharding.internal.migration.tables.Tables;
+
 import io.troupe.sharding.CopySource;
 import java.util.List;
 import java.util.function.Consumer;
@@ -11,7 +13,8 @@ public final class SourceIds {
 
   /** Blocks, gives each id at least once, and returns sentences that say what may be missing. */
   public static List<String> list(ActorSystem system, CopySource source, Consumer<String> each) {
-    try (SourceIndex index = SourceIndex.of(system, source)) {
+    try (Tables tables = new Tables(system, source)) {
+      SourceIndex index = SourceIndex.of(system, source, tables);
       KnownJournal.requireAllIds(system, source);
       source.ids().forEach(each);
       index.listEvents((id, highest) -> each.accept(id));

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.migration.source;
 
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.migration.tables.Tables;
 import java.util.HashMap;
@@ -14,9 +15,7 @@ import org.apache.pekko.persistence.query.Offset;
  * Tells what other plugins hold, which their journal and their stores cannot. All methods block,
  * and call their listeners on the caller's thread. They may give an id more than once.
  */
-public interface SourceIndex extends AutoCloseable {
-  /** The name of the {@link #feeds feed} that has all events of a journal. */
-  String ALL_EVENTS = "";
+public interface SourceIndex {
 
   interface StateListener {
     /**
@@ -28,23 +27,11 @@ public interface SourceIndex extends AutoCloseable {
     void found(String id, String tag, long timestamp);
   }
 
-  interface EventListener {
-    /**
-     * Takes an event with one of its tags.
-     *
-     * @param tag empty for an event without tags; one with several tags is given once for each
-     */
-    void found(String id, long number, String tag, Offset offset);
-  }
+
 
   /** Returns the best index that these plugins have. */
-  static SourceIndex of(ActorSystem system, CopySource source) {
-    return of(system, source, new Tables(system, source));
-  }
-
-  /** Returns the best index that these plugins have. It closes their tables when it is closed. */
   static SourceIndex of(ActorSystem system, CopySource source, Tables tables) {
-    OtherPlugins.check(system, source, tables::needsOnlySettings);
+    OtherPlugins.check(system, source, (id, kind) -> tables.needsOnlySettings(id, kind, Tables.Use.READING));
     return new JdbcIndex(tables, source, new QueryIndex(system, source));
   }
 
@@ -75,26 +62,17 @@ public interface SourceIndex extends AutoCloseable {
   /** Returns whether an id that is not listed may be read all the same. */
   boolean findsUnlistedIds();
 
-  /** Returns the sequences in which events can be scanned: tags, or {@link #ALL_EVENTS}. */
-  List<String> feeds();
+
+
 
   /**
-   * Scans the events of a feed after an offset.
+   * Scans the places of the events, those of each tag in their order, or returns false if it cannot.
    *
-   * @return an offset up to which no further event will turn up
+   * @param after an ordering of JDBC's tables; other sources give all events
    */
-  Offset scan(String feed, Offset after, EventListener each);
-
-  /** Scans several feeds, each in its order, and returns what each scan returns. */
-  default Map<String, Offset> scanAll(Map<String, Offset> after, EventListener each) {
-    Map<String, Offset> ends = new HashMap<>();
-    after.forEach((feed, start) -> ends.put(feed, scan(feed, start, each)));
-    return ends;
-  }
+  boolean scan(long after, PlaceListener each);
 
   /** Returns sentences that say what the listings so far may have missed. */
   List<String> warnings();
 
-  @Override
-  void close();
 }

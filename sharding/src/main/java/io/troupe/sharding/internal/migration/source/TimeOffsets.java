@@ -19,14 +19,4 @@ public final class TimeOffsets {
     return offset instanceof TimeBasedUUID it ? it.value().timestamp() - TICKS_BEFORE_1970 : 0;
   }
 
-  /** Returns the offset, or that of a time if this is later. */
-  static Offset notBefore(Offset offset, Instant time) {
-    long ticks = time.toEpochMilli() * TICKS_IN_MILLI;
-    if (ticksOf(offset) >= ticks) {
-      return offset;
-    }
-    long all = ticks + TICKS_BEFORE_1970;
-    long lowMiddleVersionHigh = (all << 32) | ((all >>> 16) & 0xffff0000L) | 0x1000 | (all >>> 48);
-    return Offset.timeBasedUUID(new UUID(lowMiddleVersionHigh, Long.MIN_VALUE));
-  }
 }

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import io.troupe.sharding.internal.base.PluginKind;
+
 import io.troupe.sharding.internal.migration.export.JsonLine;
 import java.util.Collection;
 import java.util.List;
@@ -19,13 +21,17 @@ public record Collations(
     Optional<Collation> stateTags) {
 
   /** Asks the databases. Blocks. */
-  public static Collations of(Tables tables) {
+  static Collations of(Tables tables) {
     return new Collations(
-        tables.eventIds().flatMap(Collation::of),
-        tables.snapshotIds().flatMap(Collation::of),
-        tables.stateIds().flatMap(Collation::of),
-        tables.events(Tables.Use.LISTING).flatMap(EventTable::tags).flatMap(Collation::of),
-        tables.states(Tables.Use.LISTING).map(StateTable::tags).flatMap(Collation::of));
+        ofIds(tables, PluginKind.JOURNAL),
+        ofIds(tables, PluginKind.SNAPSHOTS),
+        ofIds(tables, PluginKind.STATES),
+        tables.all(EventTable.class).stream().findFirst().flatMap(EventTable::tags).flatMap(Collation::of),
+        tables.all(StateTable.class).stream().findFirst().map(StateTable::tags).flatMap(Collation::of));
+  }
+
+  private static Optional<Collation> ofIds(Tables tables, PluginKind kind) {
+    return tables.all(kind).stream().findFirst().map(IdTable::ids).flatMap(Collation::of);
   }
 
   public Stream<Collation> ofIds() {

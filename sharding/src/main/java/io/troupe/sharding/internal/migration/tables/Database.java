@@ -1,11 +1,13 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import java.util.function.BiConsumer;
 import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.SQLTransientConnectionException;
-import java.time.Duration;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.sql.SQLException;
+import java.util.concurrent.Semaphore;
 
 /** Runs transactions on the database of another plugin. Thread-safe; all methods block. */
 final class Database implements AutoCloseable {
@@ -24,21 +26,37 @@ final class Database implements AutoCloseable {
     void close() throws SQLException;
   }
 
-  private record Product(String name, String quote) {}
+  /** The kinds of transaction. */
+  enum Mode {
+    READ,
+    /** Sees the tables as they are at one moment. */
+    SNAPSHOT,
+    WRITE,
+    /** Writes in a round of a migration, whose last commit waits for the disk. */
+    IN_ROUND,
+    /** Changes a migration's own tables. It waits for the disk, and not long for a lock. */
+    OWN,
+    /** Does the same, and may be idle for any time before. */
+    OPEN
+  }
+
+  private record Product(String name, int version, String quote) {}
 
   private final String pluginId;
   private final Connections connections;
   private final Semaphore turns = new Semaphore(MAX_CONNECTIONS);
   private final Product product;
+  private final Optional<Dialect> dialect;
+  private volatile @Nullable BiConsumer<Transaction, Mode> guard;
 
   Database(String pluginId, Connections connections) {
     this.pluginId = pluginId;
     this.connections = connections;
     try (Connection first = connections.take()) {
+      java.sql.DatabaseMetaData about = first.getMetaData();
       this.product =
-          new Product(
-              first.getMetaData().getDatabaseProductName(),
-              first.getMetaData().getIdentifierQuoteString());
+          new Product(about.getDatabaseProductName(), about.getDatabaseMajorVersion(), about.getIdentifierQuoteString());
+      this.dialect = Dialect.of(product.name());
     } catch (SQLException e) {
       close();
       throw new IllegalStateException(
@@ -46,18 +64,28 @@ final class Database implements AutoCloseable {
     }
   }
 
+  String pluginId() {
+    return pluginId;
+  }
+
   /** Returns the name of the product, such as MySQL. */
   String product() {
     return product.name();
   }
 
-  private boolean isPostgres() {
-    return product().equals("PostgreSQL");
+  /** Returns nothing if a migration has no triggers for this product. */
+  Optional<Dialect> dialect() {
+    return dialect;
   }
 
   /** Returns whether the statements that read and write payloads are made for this product. */
   boolean isServed() {
-    return isPostgres() || product().equals("H2");
+    return dialect.isPresent() || product().equals("H2");
+  }
+
+  /** Returns whether a query can run while another one of its transaction has rows to come. */
+  boolean nestsQueries() {
+    return !product().equals("MariaDB");
   }
 
   String quoted(String name) {
@@ -65,24 +93,36 @@ final class Database implements AutoCloseable {
     return quote + name.replace(quote, quote + quote) + quote;
   }
 
+  /** Has each later read and write begin with a check, which throws to end it. */
+  void guardBy(BiConsumer<Transaction, Mode> check) {
+    guard = check;
+  }
+
   /** Runs queries that see the tables as they are at one moment. Only if {@link #isServed}. */
   void readAtOneMoment(Consumer<Transaction> work) {
-    run(transaction -> {
-      if (isPostgres()) { // a setting of the session would outlive it behind a pool like
-        // PgBouncer
-        transaction.update("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
-      } else {
-        transaction.useRepeatableReads();
-      }
+    guarded(Mode.SNAPSHOT, work);
+  }
+
+  void read(Consumer<Transaction> work) {
+    guarded(Mode.READ, work);
+  }
+
+  void write(Consumer<Transaction> work) {
+    guarded(guard == null ? Mode.WRITE : Mode.IN_ROUND, work);
+  }
+
+  void guarded(Mode mode, Consumer<Transaction> work) {
+    run(mode, transaction -> {
+      Optional.ofNullable(guard).ifPresent(check -> check.accept(transaction, mode));
       work.accept(transaction);
     });
   }
 
-  /** Commits unless the work throws. The work must not begin another transaction. */
-  void run(Consumer<Transaction> work) {
+  /** Commits unless the work throws. Only an {@code OPEN} transaction's work may begin others. */
+  void run(Mode mode, Consumer<Transaction> work) {
     turns.acquireUninterruptibly();
     try {
-      runOn(connections.take(), work);
+      runOn(connections.take(), mode, work);
     } catch (SQLException e) {
       throw failure(e);
     } catch (Transaction.Failed e) {
@@ -92,13 +132,19 @@ final class Database implements AutoCloseable {
     }
   }
 
-  private void runOn(Connection connection, Consumer<Transaction> work) throws SQLException {
+  private void runOn(Connection connection, Mode mode, Consumer<Transaction> work) throws SQLException {
     try {
       connection.setAutoCommit(false); // also keeps PostgreSQL's driver from loading all rows
-      if (isPostgres() && connection.getNetworkTimeout() == 0) {
-        connection.setNetworkTimeout(Runnable::run, (int) MAX_SILENCE.toMillis());
+      Transaction transaction = new Transaction(connection, nestsQueries());
+      if (dialect.isPresent()) {
+        if (connection.getNetworkTimeout() == 0) {
+          connection.setNetworkTimeout(Runnable::run, (int) MAX_SILENCE.toMillis());
+        }
+        transaction.execute(dialect.get().begin(mode, product.version()));
+      } else if (mode == Mode.SNAPSHOT) {
+        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       }
-      work.accept(new Transaction(connection));
+      work.accept(transaction);
       connection.commit();
     } catch (Throwable failure) {
       try (connection) {
@@ -111,16 +157,10 @@ final class Database implements AutoCloseable {
     connections.giveBack(connection);
   }
 
-  /** {@code troupe copy --follow} knows a lost connection by the words of this message. */
-  private IllegalStateException failure(SQLException e) {
-    boolean isLost =
-        e instanceof SQLTransientConnectionException
-            || String.valueOf(e.getSQLState()).matches("(08|57P).*");
-    return new IllegalStateException(
-        (isLost
-                ? "the database of " + pluginId + " has gone away: "
-                : "the tables of " + pluginId + " cannot be used: ")
-            + reasonOf(e),
+  private DatabaseFailure failure(SQLException e) {
+    return new DatabaseFailure(
+        "the database of " + pluginId + " has failed: " + reasonOf(e),
+        DatabaseFailure.Cause.of(String.valueOf(e.getSQLState()), e.getErrorCode()),
         e);
   }
 

@@ -1,25 +1,26 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import java.util.ArrayList;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.persistence.query.Offset;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import java.util.SortedMap;
 
 /** The events of another journal, as its table has them. Thread-safe; all methods block. */
-public abstract class EventTable {
-  /** An event may turn up so long after its timestamp, as its transaction is still open. */
-  static final Duration MAX_TRANSACTION = Duration.ofMinutes(5);
-
-  /** Takes the rows of a {@link #scan}. */
+public abstract class EventTable extends IdTable {
+  /** Takes the places of events. */
   public interface PlaceListener {
     /**
-     * Takes the place of an event, once for each of its tags.
+     * Takes the place of an event that is not deleted, once for each of its tags.
      *
-     * @param tag empty if the event is deleted, or if no query by tag gives it
+     * @param tag empty if no query by tag gives the event
      */
     void found(String id, long number, String tag, Offset offset);
   }
@@ -35,35 +36,22 @@ public abstract class EventTable {
     void found(String id, EventRecord event, boolean isDeleted);
   }
 
-  /** Takes the events of {@link #listSkipped}. */
-  public interface SkipListener {
-    /**
-     * Takes the id of an event.
-     *
-     * @param reachedMicros the projection's offset, since 1970
-     */
-    void found(String projection, String id, long reachedMicros);
-  }
+  /**
+   * The numbers of an id's first and last event that is not deleted, and of its last row. Each is 0
+   * if there is none.
+   */
+  public record Bounds(long first, long last, long highest) {}
 
-  final Table table;
+  /** An event with its persistence id. */
+  public record NewEvent(String id, EventRecord record) {}
 
   EventTable(Table table) {
-    this.table = table;
-  }
-
-  NameColumn ids() {
-    return new NameColumn(table, "persistenceId");
+    super(table);
   }
 
   /** Returns the column by which the plugin's queries find a tag. */
-  abstract Optional<NameColumn> tags();
-
-  /**
-   * Lists the events that a projection by slices has not handled, although it has handled later
-   * ones. Returns warnings.
-   */
-  public List<String> listSkipped(SkipListener each) {
-    return List.of();
+  Optional<NameColumn> tags() {
+    return Optional.empty();
   }
 
   /** Returns the join that gives an event one row for each tag, or one row if it has none. */
@@ -72,91 +60,136 @@ public abstract class EventTable {
   /** Returns the column of that join that has the tag. */
   abstract String tagColumn();
 
-  /**
-   * Scans the places of the events after an offset that an earlier scan has returned.
-   *
-   * @return an offset up to which no further event will turn up
-   */
-  public abstract long scan(long after, PlaceListener each);
+  List<String> tagsIn(String column) {
+    return column.isEmpty() ? List.of() : List.of(column);
+  }
+
+  /** Scans the places of the events after an ordering. */
+  public abstract void scan(long after, PlaceListener each);
+
+  /** Passes on the places of an event that was read, as a scan would. */
+  public abstract void place(String id, EventRecord event, PlaceListener each);
+
+  /** Inserts events with their tags. The database orders them as the list does. */
+  abstract void insert(Transaction transaction, List<NewEvent> events, boolean isDeleted);
+
+  /** Returns the columns that {@link #readContent} reads. */
+  String contentColumns() {
+    return "e.{writer}, e.{writeTimestamp}, e.{adapterManifest}, " + table.objectColumns("event") + ", " + table.objectColumns("meta");
+  }
+
+  /** Reads all of an event but its number, its tags and its offset, from the sixth column on. */
+  void readContent(Transaction transaction, Transaction.Row row, EventRecord.Builder record) {
+    Event.Builder event = record.setWriter(row.text(6)).getEventBuilder();
+    event.setTimestamp(Math.max(0, row.number(7))).setManifest(row.text(8));
+    table.object(transaction, row, "event", 9).ifPresent(event::setEvent);
+    table.object(transaction, row, "meta", 13).ifPresent(event::setMetadata);
+  }
+
+  /** Returns the values of the columns that the current schemas of JDBC and R2DBC have alike. */
+  static SortedMap<String, Object> rowOf(NewEvent added, boolean isDeleted) {
+    Event event = added.record().getEvent();
+    SortedMap<String, Object> row = Table.valuesOf("event", event.getEvent());
+    if (event.hasMetadata()) {
+      row.putAll(Table.valuesOf("meta", event.getMetadata()));
+    }
+    row.putAll(Map.of("persistenceId", added.id(), "sequenceNumber", event.getSequenceNr(), "deleted", isDeleted));
+    row.putAll(Map.of("writer", added.record().getWriter(), "adapterManifest", event.getManifest()));
+    return row;
+  }
 
   /** Lists each id with its highest number, or with 0 if its first row is gone. */
   public void listIds(ObjLongConsumer<String> each) {
     table.query(
-        "SELECT {persistenceId}, MIN({sequenceNumber}), MAX({sequenceNumber}) FROM {table} e GROUP"
-            + " BY {persistenceId}",
+        "SELECT {persistenceId}, MIN({sequenceNumber}), MAX({sequenceNumber}) FROM {table} e GROUP BY {persistenceId}",
         row -> each.accept(row.text(1), row.number(2) == 1 ? row.number(3) : 0));
   }
 
-  /** Lists the rows that mark a deletion, each with the number up to which that goes. */
-  public void listDeletions(ObjLongConsumer<String> each) {
-    table.query(
-        "SELECT {persistenceId}, {sequenceNumber} FROM {table} e WHERE {deleted}",
-        row -> each.accept(row.text(1), row.number(2)));
+  public Bounds bounds(String id) {
+    List<Bounds> found = new ArrayList<>();
+    table.database().read(transaction -> found.add(bounds(transaction, id)));
+    return found.getFirst();
   }
 
-  /** Returns the highest number of an id, deleted or not; 0 if it has no row. */
-  public long highest(String id) {
-    return table.number(
-        "SELECT MAX({sequenceNumber}) FROM {table} e WHERE {persistenceId} = ?", id);
+  private Bounds bounds(Transaction transaction, String id) {
+    List<Bounds> found = new ArrayList<>();
+    String ofId = "({sequenceNumber}) FROM {table} e WHERE {persistenceId} = ?";
+    transaction.query(
+        table.sql("SELECT (SELECT MIN%1$s AND NOT {deleted}), (SELECT MAX%1$s AND NOT {deleted}), (SELECT MAX%1$s)".formatted(ofId)),
+        row -> found.add(new Bounds(row.number(1), row.number(2), row.number(3))),
+        id, id, id);
+    return found.getFirst();
+  }
+
+  /** Returns how many events of an id are not deleted. */
+  public long count(String id) {
+    return table.number("SELECT COUNT(*) FROM {table} e WHERE {persistenceId} = ? AND NOT {deleted}", id);
   }
 
   /** Reads all ids that have one of some beginnings, in one scan and as they are at one moment. */
   public void readAll(List<String> beginnings, RowListener each) {
-    table
-        .database()
-        .readAtOneMoment(transaction ->
-            read(
-                transaction,
-                Table.idBeginsWithOneOf(beginnings.size()),
-                each,
-                beginnings.toArray()));
+    table.database().readAtOneMoment(transaction ->
+        read(transaction, Table.idBeginsWithOneOf(beginnings.size()), each, beginnings.toArray()));
   }
 
-  /**
-   * Reads the rows of an id from a number on, or its last row if that has a lower number.
-   *
-   * @return the number of the id's first event that is not deleted; 0 if there is none
-   */
-  public long readFrom(String id, long number, RowListener each) {
-    String ofId = " FROM {table} e WHERE {persistenceId} = ?";
-    long[] first = {0};
-    table
-        .database()
-        .readAtOneMoment(transaction ->
-            transaction.query(
-                table.sql(
-                    "SELECT (SELECT MIN({sequenceNumber})%1$s AND NOT {deleted}), (SELECT MAX({sequenceNumber})%1$s)"
-                        .formatted(ofId)),
-                bounds -> {
-                  first[0] = bounds.number(1);
-                  read(
-                      transaction,
-                      "e.{persistenceId} = ? AND e.{sequenceNumber} >= ?",
-                      each,
-                      id,
-                      Math.min(number, bounds.number(2)));
-                },
-                id,
-                id));
-    return first[0];
+  /** Reads the rows of an id between inclusive bounds, and returns its bounds at that moment. */
+  public Bounds read(String id, long from, long to, RowListener each) {
+    List<Bounds> found = new ArrayList<>();
+    table.database().readAtOneMoment(transaction -> {
+      found.add(bounds(transaction, id));
+      read(transaction, "e.{persistenceId} = ? AND e.{sequenceNumber} BETWEEN ? AND ?", each, id, from, to);
+    });
+    return found.getFirst();
   }
 
   private void read(Transaction transaction, String condition, RowListener each, Object... values) {
     JoinedRows rows = new JoinedRows(transaction, each);
     transaction.query(
         table.sql(
-            ("SELECT e.{persistenceId}, e.{sequenceNumber}, %s, e.{deleted}, e.{ordering},"
-                 + " e.{writer}, e.{writeTimestamp}, e.{adapterManifest}, %s, %s FROM {table} e %s"
-                 + " WHERE %s ORDER BY 1, 2")
-                .formatted(
-                    tagColumn(),
-                    Table.objectColumns("event"),
-                    Table.objectColumns("meta"),
-                    tagJoin(),
-                    condition)),
+            "SELECT e.{persistenceId}, e.{sequenceNumber}, %s, e.{deleted}, e.{ordering}, %s FROM {table} e %s WHERE %s ORDER BY 1, 2"
+                .formatted(tagColumn(), contentColumns(), tagJoin(), condition)),
         rows::add,
         values);
     rows.endEvent();
+  }
+
+  /** Writes events with their tags, all or none. */
+  public void append(List<NewEvent> events) {
+    table.database().write(transaction -> insert(transaction, events, /* isDeleted= */ false));
+  }
+
+  /**
+   * Deletes the events up to a number as the plugin does: the row with that number stays, marked as
+   * deleted. Rows that an older plugin has only marked stay until an event is deleted.
+   */
+  public void deleteTo(String id, long number) {
+    Table target = target(id);
+    String rows = " WHERE {persistenceId} = ? AND {sequenceNumber}";
+    table.database().write(transaction -> {
+      long first = bounds(transaction, id).first();
+      if (first > 0 && first <= number) {
+        transaction.update(target.sql("DELETE FROM {table}" + rows + " < ?"), id, number);
+        transaction.update(target.sql("UPDATE {table} SET {deleted} = TRUE" + rows + " = ?"), id, number);
+      }
+      useUpTo(transaction, id, number);
+    });
+  }
+
+  /** Has the numbers of an id go on after one, by an empty row that is marked as deleted. */
+  public void useUpTo(String id, long number) {
+    table.database().write(transaction -> useUpTo(transaction, id, number));
+  }
+
+  private void useUpTo(Transaction transaction, String id, long number) {
+    if (bounds(transaction, id).highest() < number) {
+      Event.Builder empty =
+          Event.newBuilder()
+              .setSequenceNr(number)
+              .setTimestamp(System.currentTimeMillis())
+              .setEvent(Serialized.newBuilder().setSerializerId(OwnStates.BYTES_SERIALIZER));
+      NewEvent marker = new NewEvent(id, EventRecord.newBuilder().setEvent(empty).build());
+      insert(transaction, List.of(marker), /* isDeleted= */ true);
+    }
   }
 
   /** Makes one event of the rows that the join gives for its tags. */
@@ -164,7 +197,6 @@ public abstract class EventTable {
     private final Transaction transaction;
     private final RowListener each;
     private final EventRecord.Builder record = EventRecord.newBuilder();
-    private final Event.Builder event = Event.newBuilder();
     private @Nullable String id;
     private boolean isDeleted;
 
@@ -174,35 +206,21 @@ public abstract class EventTable {
     }
 
     private void add(Transaction.Row row) {
-      if (row.number(2) != event.getSequenceNr() || !row.text(1).equals(id)) {
+      if (row.number(2) != record.getEventOrBuilder().getSequenceNr() || !row.text(1).equals(id)) {
         endEvent();
-        beginEvent(row);
+        id = row.text(1);
+        isDeleted = row.flag(4);
+        record.clear().setOffset(Math.max(0, row.number(5))).getEventBuilder().setSequenceNr(row.number(2));
+        if (!isDeleted) {
+          readContent(transaction, row, record);
+        }
       }
-      String tag = row.text(3);
-      if (!tag.isEmpty()) {
-        event.addTags(tag);
-      }
-    }
-
-    private void beginEvent(Transaction.Row row) {
-      id = row.text(1);
-      isDeleted = row.flag(4);
-      record.setOffset(Math.max(0, row.number(5))).setWriter(row.text(6));
-      long timestamp = row.number(7);
-      event
-          .clear()
-          .setSequenceNr(row.number(2))
-          .setManifest(row.text(8))
-          .setTimestamp(timestamp > 0 ? timestamp : System.currentTimeMillis());
-      if (!isDeleted) {
-        table.object(transaction, row, "event", 9).ifPresent(event::setEvent);
-        table.object(transaction, row, "meta", 13).ifPresent(event::setMetadata);
-      }
+      record.getEventBuilder().addAllTags(tagsIn(row.text(3)));
     }
 
     private void endEvent() {
       if (id != null) {
-        each.found(id, record.setEvent(event).build(), isDeleted);
+        each.found(id, record.build(), isDeleted);
       }
     }
   }

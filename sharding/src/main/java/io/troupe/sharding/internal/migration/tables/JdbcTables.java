@@ -82,7 +82,13 @@ final class JdbcTables implements PluginTables {
 
   @Override
   public EventTable events() {
-    return new JdbcEventTable(table("event_journal"), table("event_tag"), tagKey());
+    return isLegacy()
+        ? new LegacyTables.Events(table("legacy_journal"), plugin.getString("tagSeparator"))
+        : new JdbcEventTable(table("event_journal"), table("event_tag"), tagKey());
+  }
+
+  private boolean isLegacy() {
+    return plugin.getString("dao").contains(".legacy.");
   }
 
   /** A table whose primary key has the sequence number has no index of the orderings. */
@@ -94,7 +100,7 @@ final class JdbcTables implements PluginTables {
       return JdbcEventTable.TagKey.NUMBER;
     }
     boolean[] hasNumbers = {false};
-    database.run(transaction ->
+    database.read(transaction ->
         hasNumbers[0] =
             transaction.isInPrimaryKey(
                 schemaOf(tags),
@@ -107,7 +113,7 @@ final class JdbcTables implements PluginTables {
 
   @Override
   public SnapshotTable snapshots() {
-    return new SnapshotTable(table("snapshot"));
+    return isLegacy() ? new LegacyTables.Snapshots(table("legacy_snapshot")) : new SnapshotTable(table("snapshot"));
   }
 
   @Override
@@ -115,10 +121,6 @@ final class JdbcTables implements PluginTables {
     return new StateTable(table("durable_state"));
   }
 
-  /** Returns the ids of a table of the legacy schema, whose payloads only the plugin reads. */
-  NameColumn legacyIds(String key) {
-    return new NameColumn(table(key), "persistenceId");
-  }
 
   private Table table(String key) {
     Config names = plugin.getConfig("tables." + key);
@@ -126,7 +128,7 @@ final class JdbcTables implements PluginTables {
     String schema = schemaOf(names).isEmpty() ? "" : database.quoted(schemaOf(names)) + ".";
     return new Table(
         database,
-        schema + database.quoted(names.getString("tableName").strip()),
+        schema, database.quoted(names.getString("tableName").strip()),
         column -> columns.getString(column).strip());
   }
 

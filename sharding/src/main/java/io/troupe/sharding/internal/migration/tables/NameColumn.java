@@ -29,6 +29,10 @@ public final class NameColumn {
     table.query("SELECT DISTINCT " + column + " FROM {table} e", row -> each.accept(row.text(1)));
   }
 
+  public boolean has(String name) {
+    return table.number("SELECT COUNT(*) FROM {table} e WHERE " + column + " = ?", name) > 0;
+  }
+
   /** Returns the spellings in the rows that the database finds for a name. */
   public Set<String> spellingsOf(String name) {
     return spellings("", name);

@@ -1,84 +1,104 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import com.typesafe.config.Config;
 import java.util.ArrayList;
+import java.util.stream.Collectors;
+import com.typesafe.config.Config;
+import java.util.function.Function;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import io.troupe.persistence.Printable;
 import java.util.stream.Stream;
+import java.util.TreeMap;
 
-/** The offsets that Pekko Projections keeps through JDBC or Slick. All methods block. */
+/** The offsets of the class {@code Sequence} that Pekko Projections keeps. All methods block. */
 public final class OffsetTable {
-  private static final int MAX_ROWS = 10_000;
+  static final int MAX_ROWS = 10_000;
 
   /** The offset of one worker of a projection. */
-  public record Worker(String projection, String key, long offset) {}
+  public record Worker(String projection, String key, long offset) {
+    /** Returns the name by which an operator knows it. */
+    public String name() {
+      return projection + "/" + key;
+    }
+  }
 
   private final Table table;
 
-  private OffsetTable(Table table) {
+  OffsetTable(Table table) {
     this.table = table;
   }
 
-  /** Returns the table that the settings of Pekko Projections name, if this database has it. */
-  static Optional<OffsetTable> in(Database database, Config config) {
-    return sectionsIn(config)
-        .map(names -> tableOf(database, names))
+  /** Returns the tables that the settings for JDBC and Slick name, if this database has them. */
+  static List<OffsetTable> in(Database database, Config config) {
+    return modulesIn(config)
+        .map(module -> tableOf(database, module))
+        .collect(Collectors.toMap(table -> table.sql("{table}"), table -> table, (one, _) -> one, TreeMap::new))
+        .values().stream()
         .filter(Table::exists)
-        .findFirst()
-        .map(OffsetTable::new);
+        .map(OffsetTable::new)
+        .toList();
   }
 
   /** Returns whether the application has a module of Pekko Projections that keeps such a table. */
   public static boolean isConfigured(Config config) {
-    return sectionsIn(config).findAny().isPresent();
+    return modulesIn(config).findAny().isPresent();
   }
 
-  private static Stream<Config> sectionsIn(Config config) {
-    return Stream.of("pekko.projection.jdbc.offset-store", "pekko.projection.slick.offset-store")
-        .filter(section -> config.hasPath(section + ".table"))
+  private static Stream<Config> modulesIn(Config config) {
+    return Stream.of("pekko.projection.jdbc", "pekko.projection.slick")
+        .filter(section -> config.hasPath(section + ".offset-store.table"))
         .map(config::getConfig);
   }
 
-  private static Table tableOf(Database database, Config names) {
-    boolean isLowerCase =
-        !names.hasPath("use-lowercase-schema") || names.getBoolean("use-lowercase-schema");
+  /** The module for JDBC spells all names in upper case on Oracle. */
+  private static Table tableOf(Database database, Config module) {
+    Config names = module.getConfig("offset-store");
+    boolean isOracle = module.hasPath("dialect") && module.getString("dialect").equals("oracle-dialect");
+    boolean isLowerCase = !isOracle && (!names.hasPath("use-lowercase-schema") || names.getBoolean("use-lowercase-schema"));
+    Function<String, String> quoted = name -> database.quoted(isOracle ? name.toUpperCase(Locale.ROOT) : name);
     String schema = names.hasPath("schema") ? names.getString("schema").strip() : "";
     return new Table(
         database,
-        (schema.isEmpty() ? "" : database.quoted(schema) + ".")
-            + database.quoted(names.getString("table")),
+        schema.isEmpty() ? "" : quoted.apply(schema) + ".",
+        quoted.apply(names.getString("table")),
         column -> isLowerCase ? column : column.toUpperCase(Locale.ROOT));
   }
 
-  /** Returns the workers whose offsets are those of a journal. */
+  /** Returns a table for a trigger that refuses the rows with a condition, by their workers. */
+  static Watched watched(Table table, String condition) {
+    String worker = table.sql("NEW.{projection_name}, '/', NEW.{projection_key}");
+    return new Watched(table.schema(), table.name(), worker, _ -> table.sql(condition));
+  }
+
+  /** An offset of Troupe has more than twelve digits. */
+  Watched watched() {
+    return watched(table, "NEW.{manifest} = 'SEQ' AND LENGTH(NEW.{current_offset}) <= 12");
+  }
+
   public List<Worker> workers() {
+    return workers(table, "{current_offset} FROM {table} e WHERE {manifest} = 'SEQ'");
+  }
+
+  static List<Worker> workers(Table table, String offsetAndRest) {
     List<Worker> workers = new ArrayList<>();
     table.query(
-        "SELECT {projection_name}, {projection_key}, {current_offset} FROM {table} e WHERE"
-            + " {manifest} = 'SEQ' ORDER BY 1, 2",
+        "SELECT DISTINCT {projection_name}, {projection_key}, " + offsetAndRest + " ORDER BY 1, 2",
         row -> {
           if (workers.size() == MAX_ROWS) {
-            throw new IllegalStateException(
-                table.name() + " has more than " + MAX_ROWS + " offsets");
+            throw new IllegalStateException(table.name() + " has more than " + MAX_ROWS + " workers");
           }
           workers.add(new Worker(row.text(1), row.text(2), Long.parseLong(row.text(3))));
         });
     return workers;
   }
 
-  /**
-   * Returns the SQL that gives a worker another offset. It has no effect if it is run again later.
-   */
-  public String statementFor(Worker worker, long offset) {
-    return table
-        .sql(
-            "UPDATE {table} SET {current_offset} = '%s' WHERE {projection_name} = %s AND"
-                + " {projection_key} = %s AND {current_offset} = '%s';")
-        .formatted(offset, literal(worker.projection()), literal(worker.key()), worker.offset());
-  }
-
-  private static String literal(String text) {
-    return "'" + text.replace("'", "''") + "'";
+  /** Gives a worker another offset, and fails if the worker has moved on meanwhile. */
+  public void set(Worker worker, long offset) {
+    String sql = "UPDATE {table} SET {current_offset} = ? WHERE {projection_name} = ? AND {projection_key} = ? AND {current_offset} = ?";
+    table.database().write(transaction -> {
+      if (transaction.update(table.sql(sql), Long.toString(offset), worker.projection(), worker.key(), Long.toString(worker.offset())) == 0) {
+        throw new IllegalStateException("the worker " + Printable.of(worker.name()) + " still stores offsets");
+      }
+    });
   }
 }

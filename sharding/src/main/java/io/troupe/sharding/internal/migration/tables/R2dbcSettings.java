@@ -1,5 +1,8 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import java.util.Collections;
+import io.troupe.sharding.internal.node.plugins.query.SliceOffsets;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import java.net.URL;
@@ -29,7 +32,7 @@ final class R2dbcSettings {
   static final String DRIVER = "org.postgresql.Driver";
 
   private static final String SHARED = "pekko.persistence.r2dbc";
-  private static final String OFFSET_STORE = "pekko.projection.r2dbc.offset-store";
+  private static final String OFFSET_STORE = SliceOffsets.R2DBC_STORE;
   private static final String CUSTOMIZER = "connection-factory-options-customizer";
   private static final Pattern URL =
       Pattern.compile(
@@ -174,10 +177,6 @@ final class R2dbcSettings {
     return text(plugin, "schema").isEmpty() ? table : text(plugin, "schema") + "." + table;
   }
 
-  /** Returns whether this node has the settings of projections that keep their offsets by R2DBC. */
-  boolean hasOffsetStore() {
-    return config.hasPath(OFFSET_STORE);
-  }
 
   /** Returns the names that the table of the projections' timestamp offsets may have. */
   List<String> offsetTables() {
@@ -190,12 +189,30 @@ final class R2dbcSettings {
         : List.of(schema.isEmpty() ? table : schema + "." + table);
   }
 
+  /** Returns the name of the table that has the other offsets beside such a table. */
+  String otherOffsetTable(String timestampTable) {
+    String table = text(config, OFFSET_STORE + ".offset-table");
+    return table.isEmpty()
+        ? timestampTable.replace("_timestamp_", "_")
+        : timestampTable.substring(0, timestampTable.lastIndexOf('.') + 1) + table;
+  }
+
+  /** Returns how long a projection remembers the events that it has handled. */
+  Duration timeWindow() {
+    String key = OFFSET_STORE + ".time-window";
+    return config.hasPath(key) ? config.getDuration(key) : Duration.ofMinutes(5);
+  }
+
+  /** Returns whether the plugin fills further columns or tables by code. */
+  boolean writesMore() {
+    return Stream.of("additional-columns", "change-handler").anyMatch(key -> plugin.hasPath(key) && !plugin.getObject(key).isEmpty())
+        || text(plugin, "start-from-snapshot.enabled").matches("on|true|yes");
+  }
+
   /** Returns how far back a projection looks for late events, and keeps what it has handled. */
   Duration backtrackingWindow() {
-    return Stream.of(SHARED + ".query.backtracking.window", OFFSET_STORE + ".time-window")
-        .map(key -> config.hasPath(key) ? config.getDuration(key) : Duration.ofMinutes(2))
-        .min(Comparator.naturalOrder())
-        .orElseThrow();
+    String key = SHARED + ".query.backtracking.window";
+    return Collections.min(List.of(timeWindow(), config.hasPath(key) ? config.getDuration(key) : Duration.ofMinutes(2)));
   }
 
   boolean hasJsonPayloads() {

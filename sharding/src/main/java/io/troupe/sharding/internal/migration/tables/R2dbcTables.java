@@ -1,5 +1,16 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import java.util.Collections;
+import java.util.stream.Collectors;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import java.util.SortedMap;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.util.stream.Stream;
+
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
@@ -12,15 +23,17 @@ import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.ExtendedActorSystem;
 
 /**
- * The tables of one plugin of {@code pekko-persistence-r2dbc} on PostgreSQL, for reading. Each is a
- * subquery that gives its columns the keys that a {@link Table} uses.
+ * The tables of one plugin of {@code pekko-persistence-r2dbc} on PostgreSQL. Each is read as a subquery that gives its columns the keys that a {@link Table} uses.
  */
 final class R2dbcTables implements PluginTables {
   private static final String MICROS = "(EXTRACT(EPOCH FROM db_timestamp) * 1000000)::bigint";
-  private static final String METADATA =
-      """
-      meta_ser_id AS "metaSerId", meta_ser_manifest AS "metaSerManifest", meta_payload AS "metaPayload"
-      """;
+
+  /** The names of the columns by their keys, where they are not the keys in snake case. */
+  private static final Map<String, String> COLUMNS =
+      Map.of("sequenceNumber", "seq_nr", "created", "write_timestamp", "snapshotSerId", "ser_id",
+          "snapshotSerManifest", "ser_manifest", "snapshotPayload", "snapshot");
+
+  private static final String METADATA = " metaSerId metaSerManifest metaPayload";
 
   private final R2dbcSettings settings;
   private final Database database;
@@ -80,32 +93,38 @@ final class R2dbcTables implements PluginTables {
     return database;
   }
 
+
+
+
+
+
+
+
   @Override
   public EventTable events() {
-    return new R2dbcEventTable(
-        table(
-            """
-            SELECT persistence_id AS "persistenceId", seq_nr AS "sequenceNumber", deleted, writer, tags,
-              db_timestamp, %1$s AS "ordering", %1$s / 1000 AS "writeTimestamp",
-              adapter_manifest AS "adapterManifest", event_ser_id AS "eventSerId",
-              event_ser_manifest AS "eventSerManifest", %2$s AS "eventPayload", %3$s
-            FROM %4$s
-            """
-                .formatted(MICROS, bytesOf("event_payload"), METADATA, settings.table())),
-        settings);
+    String keys = "sequenceNumber deleted writer tags adapterManifest" + METADATA;
+    String times = "%1$s AS ordering, %1$s / 1000 AS \"writeTimestamp\"".formatted(MICROS);
+    return new R2dbcEventTable(view(select("event", keys, times, settings.table())), this, settings);
   }
 
   @Override
   public SnapshotTable snapshots() {
-    return new SnapshotTable(
-        table(
-            """
-            SELECT persistence_id AS "persistenceId", seq_nr AS "sequenceNumber",
-              write_timestamp AS created, ser_id AS "snapshotSerId",
-              ser_manifest AS "snapshotSerManifest", %s AS "snapshotPayload", %s
-            FROM %s
-            """
-                .formatted(bytesOf("snapshot"), METADATA, settings.table())));
+    return new SnapshotTable(view(select("snapshot", "sequenceNumber created" + METADATA, "0", settings.table()))) {
+      @Override
+      Table target(String id) {
+        return tableOf(id);
+      }
+
+      @Override
+      boolean keepsOnlyOne() {
+        return true;
+      }
+
+      @Override
+      SortedMap<String, Object> rowOf(String id, Snapshot snapshot) {
+        return completed(id, "snapshot", super.rowOf(id, snapshot));
+      }
+    };
   }
 
   /** The plugin looks for a type that has a table of its own only in that table. */
@@ -113,32 +132,88 @@ final class R2dbcTables implements PluginTables {
   public StateTable states() {
     StringJoiner all = new StringJoiner(" UNION ALL ");
     StringJoiner others = new StringJoiner(" AND ").setEmptyValue("TRUE");
-    settings
-        .customTables()
-        .forEach((type, table) -> {
-          String literal = "'" + type.replace("'", "''") + "'";
-          all.add(statesIn(table, "entity_type = " + literal));
-          others.add("entity_type <> " + literal);
-        });
-    return new StateTable(table(all.add(statesIn(settings.table(), others.toString())).toString()));
+    settings.customTables().forEach((type, table) -> {
+      all.add(statesIn(table, "entity_type = " + Table.literal(type)));
+      others.add("entity_type <> " + Table.literal(type));
+    });
+    return new StateTable(view(all.add(statesIn(settings.table(), others.toString())).toString())) {
+      @Override
+      Table target(String id) {
+        return tableOf(id);
+      }
+
+      @Override
+      List<Watched> watched() {
+        return Stream.concat(Stream.of(settings.table()), settings.customTables().values().stream())
+            .distinct()
+            .map(name -> named(name).watchedBy("revision"))
+            .toList();
+      }
+
+      @Override
+      Optional<SortedMap<String, Object>> rowOf(String id, StateRecord state) {
+        SortedMap<String, Object> row = completed(id, "state", Table.valuesOf("state", state.getState()));
+        return Optional.of(stamped(row, state.getTag().isEmpty() ? List.of() : List.of(state.getTag())));
+      }
+    };
   }
 
-  /** A deleted state has the serializer id 0. A state has at most one tag. */
+  /** A state has at most one tag. */
   private String statesIn(String table, String condition) {
-    return """
-    SELECT persistence_id AS "persistenceId", revision, tags[1] AS tag,
-      %s / 1000 AS "stateTimestamp", NULLIF(state_ser_id, 0) AS "stateSerId",
-      state_ser_manifest AS "stateSerManifest", %s AS "statePayload"
-    FROM %s WHERE %s
-    """
-        .formatted(MICROS, bytesOf("state_payload"), table, condition);
+    String more = "tags[1] AS tag, " + MICROS + " / 1000 AS \"stateTimestamp\"";
+    return select("state", "revision", more, table) + " WHERE " + condition;
   }
 
-  private String bytesOf(String column) {
-    return settings.hasJsonPayloads() ? "convert_to(" + column + "::text, 'UTF8')" : column;
+  /** A row that marks a deletion has the serializer id 0. */
+  private String select(String kind, String keys, String more, String table) {
+    String payload = columnOf(kind + "Payload");
+    return "SELECT %s, %s, NULLIF(%s, 0) AS \"%sSerId\", %s AS \"%sPayload\" FROM %s"
+        .formatted(
+            Stream.of(("persistenceId " + kind + "SerManifest " + keys).split(" ", -1))
+                .map(key -> columnOf(key) + " AS \"" + key + "\"")
+                .collect(Collectors.joining(", ")),
+            more,
+            columnOf(kind + "SerId"),
+            kind,
+            settings.hasJsonPayloads() ? "convert_to(" + payload + "::text, 'UTF8')" : payload,
+            kind,
+            table);
   }
 
-  private Table table(String query) {
-    return new Table(database, "(" + query + ")", UnaryOperator.identity());
+  private static String columnOf(String key) {
+    return COLUMNS.getOrDefault(key, key.replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT));
+  }
+
+  private Table view(String query) {
+    return new Table(database, "", "(" + query + ")", UnaryOperator.identity());
+  }
+
+  /** Returns a table by its name, which may have a schema. */
+  Table named(String name) {
+    int dot = name.lastIndexOf('.') + 1;
+    return new Table(database, name.substring(0, dot), name.substring(dot), R2dbcTables::columnOf);
+  }
+
+  Table tableOf(String id) {
+    return named(settings.customTables().getOrDefault(EntityTypes.of(id), settings.table()));
+  }
+
+  /** Adds the slice and the type to a row, and gives its payload the type of the column. */
+  SortedMap<String, Object> completed(String id, String kind, SortedMap<String, Object> row) {
+    row.putAll(Map.of("slice", EntityTypes.sliceOf(id), "entityType", EntityTypes.of(id)));
+    if (settings.hasJsonPayloads()) {
+      String json = "COALESCE(NULLIF(convert_from(?, 'UTF8'), ''), '{}')::json";
+      row.computeIfPresent(kind + "Payload", (_, bytes) -> new Table.Expression(json, List.of(bytes)));
+    }
+    return row;
+  }
+
+  /** Adds the tags, and the time by which the plugin's live queries find a row. */
+  static SortedMap<String, Object> stamped(SortedMap<String, Object> row, List<String> tags) {
+    row.put("dbTimestamp", new Table.Expression("clock_timestamp()", List.of()));
+    if (!tags.isEmpty()) {
+      row.put("tags", new Table.Expression("?", Collections.singletonList(tags.toArray(String[]::new))));
+    }
+    return row;
   }
 }

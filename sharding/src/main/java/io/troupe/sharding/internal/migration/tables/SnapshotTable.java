@@ -1,26 +1,47 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.util.ArrayList;
+import java.util.function.BiConsumer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.ObjLongConsumer;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import java.util.SortedMap;
 
 /** The snapshots of another plugin, as its table has them. Thread-safe; all methods block. */
-public final class SnapshotTable {
-  private static final String DELETE =
-      "DELETE FROM {table} WHERE {persistenceId} = ? AND {sequenceNumber}";
-
-  private final Table table;
-
+public class SnapshotTable extends IdTable {
   SnapshotTable(Table table) {
-    this.table = table;
+    super(table);
   }
 
-  NameColumn ids() {
-    return new NameColumn(table, "persistenceId");
+  @Override
+  List<Watched> watched() {
+    return List.of(target("").watchedBy("sequenceNumber"));
+  }
+
+  /** Returns the columns that {@link #readContent} reads. */
+  String contentColumns() {
+    return table.objectColumns("snapshot") + ", " + table.objectColumns("meta");
+  }
+
+  /** Reads the state and the metadata, from the fourth column on. */
+  void readContent(Transaction transaction, Transaction.Row row, Snapshot.Builder snapshot) {
+    table.object(transaction, row, "snapshot", 4).ifPresent(snapshot::setState);
+    table.object(transaction, row, "meta", 8).ifPresent(snapshot::setMetadata);
+  }
+
+  /** Returns the values of all columns but the id, the number and the time. */
+  SortedMap<String, Object> rowOf(String id, Snapshot snapshot) {
+    SortedMap<String, Object> row = Table.valuesOf("snapshot", snapshot.getState());
+    if (snapshot.hasMetadata()) {
+      row.putAll(Table.valuesOf("meta", snapshot.getMetadata()));
+    }
+    return row;
+  }
+
+  /** Returns whether the table has room for one snapshot of each id. */
+  boolean keepsOnlyOne() {
+    return false;
   }
 
   /** Reads the newest snapshot of all ids that have one of some beginnings, in one scan. */
@@ -28,81 +49,54 @@ public final class SnapshotTable {
     read(Table.idBeginsWithOneOf(beginnings.size()), each, beginnings.toArray());
   }
 
-  /** Lists each snapshot, with a number that changes when the snapshot is replaced. */
-  public void listVersions(ObjLongConsumer<String> each) {
-    table.query(
-        "SELECT {persistenceId}, {sequenceNumber}, {created} FROM {table} e",
-        row -> each.accept(row.text(1), 31 * row.number(3) + row.number(2)));
-  }
-
-  /** Returns whether any id with this beginning has a snapshot. */
-  public boolean hasAny(String beginning) {
-    return table.number(
-            "SELECT 1 FROM {table} e WHERE " + Table.idBeginsWithOneOf(1) + " LIMIT 1", beginning)
-        > 0;
-  }
-
   /** Returns the newest snapshot of an id up to a number. */
   public Optional<Snapshot> newest(String id, long upTo) {
     List<Snapshot> found = new ArrayList<>();
-    read(
-        "{persistenceId} = ? AND {sequenceNumber} <= ?",
-        (same, snapshot) -> found.add(snapshot),
-        id,
-        upTo);
+    read("{persistenceId} = ? AND {sequenceNumber} <= ?", (_, snapshot) -> found.add(snapshot), id, upTo);
     return found.stream().findFirst();
   }
 
   private void read(String condition, BiConsumer<String, Snapshot> each, Object... values) {
     String query =
         """
-        SELECT e.{persistenceId}, e.{sequenceNumber}, e.{created}, %s, %s
+        SELECT e.{persistenceId}, e.{sequenceNumber}, e.{created}, %s
         FROM (SELECT {persistenceId} AS owner_id, MAX({sequenceNumber}) AS newest
-              FROM {table} e WHERE %s GROUP BY {persistenceId}) n
+          FROM {table} e WHERE %s GROUP BY {persistenceId}) n
         JOIN {table} e ON e.{persistenceId} = n.owner_id AND e.{sequenceNumber} = n.newest
         """
-            .formatted(Table.objectColumns("snapshot"), Table.objectColumns("meta"), condition);
-    table
-        .database()
-        .readAtOneMoment(transaction ->
-            transaction.query(
-                table.sql(query),
-                row -> each.accept(row.text(1), snapshotIn(transaction, row)),
-                values));
-  }
-
-  private Snapshot snapshotIn(Transaction transaction, Transaction.Row row) {
-    Snapshot.Builder snapshot =
-        Snapshot.newBuilder().setSequenceNr(row.number(2)).setTimestamp(Math.max(0, row.number(3)));
-    table.object(transaction, row, "snapshot", 4).ifPresent(snapshot::setState);
-    table.object(transaction, row, "meta", 8).ifPresent(snapshot::setMetadata);
-    return snapshot.build();
+            .formatted(contentColumns(), condition);
+    table.database().readAtOneMoment(transaction ->
+        transaction.query(
+            table.sql(query),
+            row -> {
+              Snapshot.Builder snapshot = Snapshot.newBuilder().setSequenceNr(row.number(2));
+              readContent(transaction, row, snapshot.setTimestamp(Math.max(0, row.number(3))));
+              each.accept(row.text(1), snapshot.build());
+            },
+            values));
   }
 
   /** Replaces a snapshot with the same number. */
   public void save(String id, Snapshot snapshot) {
-    Map<String, Object> row = Table.valuesOf("snapshot", snapshot.getState());
-    if (snapshot.hasMetadata()) {
-      row.putAll(Table.valuesOf("meta", snapshot.getMetadata()));
-    }
-    row.put("persistenceId", id);
-    row.put("sequenceNumber", snapshot.getSequenceNr());
-    row.put("created", snapshot.getTimestamp());
-    table
-        .database()
-        .run(transaction -> {
-          transaction.update(table.sql(DELETE + " = ?"), id, snapshot.getSequenceNr());
-          table.insert(transaction, row);
-        });
+    long number = snapshot.getSequenceNr();
+    SortedMap<String, Object> row = rowOf(id, snapshot);
+    row.putAll(Map.of("persistenceId", id, "sequenceNumber", number, "created", snapshot.getTimestamp()));
+    table.database().write(transaction -> {
+      delete(transaction, id, keepsOnlyOne() ? ">= 0" : "= " + number);
+      target(id).insert(transaction, List.of(row));
+    });
   }
 
   /** Deletes the snapshots before a number, but for those that were saved before a time. */
   public void deleteBefore(String id, long number, long savedSinceMillis) {
-    String delete = table.sql(DELETE + " < ? AND {created} >= ?");
-    table.database().run(transaction -> transaction.update(delete, id, number, savedSinceMillis));
+    table.database().write(transaction -> delete(transaction, id, "< " + number + " AND {created} >= " + savedSinceMillis));
   }
 
   public void deleteAfter(String id, long number) {
-    table.database().run(transaction -> transaction.update(table.sql(DELETE + " > ?"), id, number));
+    table.database().write(transaction -> delete(transaction, id, "> " + number));
+  }
+
+  private void delete(Transaction transaction, String id, String ofNumber) {
+    transaction.update(target(id).sql("DELETE FROM {table} WHERE {persistenceId} = ? AND {sequenceNumber} " + ofNumber), id);
   }
 }

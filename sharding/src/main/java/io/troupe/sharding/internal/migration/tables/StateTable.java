@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import java.util.SortedMap;
+
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,18 +10,19 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** The durable states of another plugin, as its table has them. Thread-safe; all methods block. */
-public final class StateTable {
-  private final Table table;
+public class StateTable extends IdTable {
 
   StateTable(Table table) {
-    this.table = table;
+    super(table);
   }
 
-  NameColumn ids() {
-    return new NameColumn(table, "persistenceId");
+
+  @Override
+  List<Watched> watched() {
+    return List.of(table.watchedBy("revision"));
   }
 
-  NameColumn tags() {
+  public NameColumn tags() {
     return new NameColumn(table, "tag");
   }
 
@@ -33,33 +36,8 @@ public final class StateTable {
                 StateRecord.newBuilder().setTag(row.text(2)).setTimestamp(row.number(3)).build()));
   }
 
-  public boolean exists() {
-    return table.exists();
-  }
 
-  /** Returns the greatest offset in JDBC's table. */
-  public long lastOffset() {
-    return table.number("SELECT MAX({globalOffset}) FROM {table} e");
-  }
 
-  /**
-   * Lists the ids in JDBC's table between two offsets, of which the second is inclusive. Each
-   * record has only the revision and the timestamp.
-   */
-  public void listChanges(long after, long to, BiConsumer<String, StateRecord> each) {
-    table.query(
-        "SELECT {persistenceId}, {revision}, {stateTimestamp} FROM {table} e WHERE {globalOffset} >"
-            + " ? AND {globalOffset} <= ?",
-        row ->
-            each.accept(
-                row.text(1),
-                StateRecord.newBuilder()
-                    .setRevision(row.number(2))
-                    .setTimestamp(row.number(3))
-                    .build()),
-        after,
-        to);
-  }
 
   /** Reads the states of all ids that have one of some beginnings, in one scan. */
   public void readAll(List<String> beginnings, BiConsumer<String, StateRecord> each) {
@@ -76,7 +54,7 @@ public final class StateTable {
   private void readWhere(String condition, BiConsumer<String, StateRecord> each, Object... values) {
     String query =
         "SELECT {persistenceId}, {revision}, {tag}, {stateTimestamp}, %s FROM {table} e WHERE %s"
-            .formatted(Table.objectColumns("state"), condition);
+            .formatted(table.objectColumns("state"), condition);
     table
         .database()
         .readAtOneMoment(transaction ->
@@ -96,36 +74,25 @@ public final class StateTable {
     return state.build();
   }
 
-  /**
-   * Replaces a lower revision, and gives the state the next offset. A deleted state leaves no row.
-   * Returns false, and changes nothing, if the row has no lower revision or lies beyond an offset.
-   */
-  public boolean save(String id, StateRecord state, long lastOffset) {
-    Map<String, Object> row = Table.valuesOf("state", state.getState());
-    row.put("tag", state.getTag());
+
+
+  /** Returns the values of all columns but the id and the revision; empty if there is no row. */
+  Optional<SortedMap<String, Object>> rowOf(String id, StateRecord state) {
+    SortedMap<String, Object> row = Table.valuesOf("state", state.getState());
+    row.putAll(Map.of("tag", state.getTag(), "stateTimestamp", state.getTimestamp()));
     row.values().removeIf(""::equals); // the plugin stores NULL for an empty tag or manifest
-    row.put("persistenceId", id);
-    row.put("revision", state.getRevision());
-    row.put("stateTimestamp", state.getTimestamp());
-    boolean[] isFree = {false};
-    table
-        .database()
-        .run(transaction -> {
-          transaction.update(
-              table.sql(
-                  "DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ? AND"
-                      + " {globalOffset} <= ?"),
-              id,
-              state.getRevision(),
-              lastOffset);
-          isFree[0] =
-              transaction.number(
-                      table.sql("SELECT COUNT(*) FROM {table} e WHERE {persistenceId} = ?"), id)
-                  == 0;
-          if (isFree[0] && state.hasState()) {
-            table.insert(transaction, row);
-          }
-        });
-    return isFree[0];
+    return Optional.of(row).filter(_ -> state.hasState());
+  }
+
+  /** Replaces a lower revision, and gives the state the next offset. */
+  public void save(String id, StateRecord state) {
+    Table target = target(id);
+    table.database().write(transaction -> {
+      transaction.update(target.sql("DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ?"), id, state.getRevision());
+      rowOf(id, state).ifPresent(row -> {
+        row.putAll(Map.of("persistenceId", id, "revision", state.getRevision()));
+        target.insert(transaction, List.of(row));
+      });
+    });
   }
 }

@@ -1,34 +1,38 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import org.apache.pekko.actor.ActorSystem;
+import java.util.ArrayList;
+import java.util.function.BiFunction;
 import com.typesafe.config.Config;
-import io.troupe.sharding.CopySource;
-import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.base.ConfiguredPlugins;
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.CopySource;
+import java.util.EnumMap;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import java.util.function.Function;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import java.util.Optional;
+import io.troupe.sharding.internal.base.PluginKind;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.ExtendedActorSystem;
 
 /**
  * Finds the tables behind the plugins of a copy, and connects when one is asked for. It loads
- * nothing of {@code java.sql} for other plugins. Not thread-safe, unlike the tables.
+ * nothing of {@code java.sql} for other plugins. Thread-safe.
  */
 public final class Tables implements AutoCloseable {
   public static final String JDBC = ConfiguredPlugins.JDBC;
 
   private static final String R2DBC = "org.apache.pekko.persistence.r2dbc.";
-  private static final Set<String> DEFAULT_DAOS =
-      Set.of(JDBC + "journal.dao.DefaultJournalDao", JDBC + "snapshot.dao.DefaultSnapshotDao");
-
-  /** The keys of the tables of the legacy schema, by their DAOs. */
-  private static final Map<String, String> LEGACY_TABLES =
-      Map.of(
-          JDBC + "journal.dao.legacy.ByteArrayJournalDao", "legacy_journal",
-          JDBC + "snapshot.dao.legacy.ByteArraySnapshotDao", "legacy_snapshot");
+  private static final Set<String> KNOWN_DAOS =
+      Set.of(
+          JDBC + "journal.dao.DefaultJournalDao",
+          JDBC + "snapshot.dao.DefaultSnapshotDao",
+          JDBC + "journal.dao.legacy.ByteArrayJournalDao",
+          JDBC + "snapshot.dao.legacy.ByteArraySnapshotDao");
 
   /** The classes of R2DBC's plugins, by their kinds. */
   private static final Map<String, String> R2DBC_PLUGINS =
@@ -37,10 +41,7 @@ public final class Tables implements AutoCloseable {
           "snapshot store", R2DBC + "snapshot.R2dbcSnapshotStore",
           "state store", R2DBC + "state.R2dbcDurableStateStoreProvider");
 
-  /**
-   * The purpose for which a table is wanted. Each use is possible for fewer plugins than the one
-   * before.
-   */
+  /** The purpose for which a table is wanted. Each use is possible for fewer plugins than the one before. */
   public enum Use {
     LISTING,
     READING,
@@ -49,151 +50,178 @@ public final class Tables implements AutoCloseable {
 
   private final ExtendedActorSystem system;
   private final Config config;
-  private final CopySource plugins;
+  private final Map<PluginKind, List<String>> plugins;
+  private final BiFunction<PluginKind, String, Optional<String>> pluginOfEntity;
   private final Map<String, PluginTables> open = new HashMap<>();
+  private final Map<PluginKind, TablesOfKind<?>> found = new EnumMap<>(PluginKind.class);
+  private @Nullable Collations collations;
 
-  public Tables(ActorSystem system, CopySource plugins) {
+  public Tables(ActorSystem system, CopySource source) {
+    this(
+        system,
+        Map.of(
+            PluginKind.JOURNAL, source.journal().stream().toList(),
+            PluginKind.SNAPSHOTS, source.snapshotStore().stream().toList(),
+            PluginKind.STATES, source.stateStore().stream().toList()),
+        (_, _) -> Optional.empty());
+  }
+
+  /**
+   * @param pluginOfEntity as in {@link TablesOfKind}
+   */
+  public Tables(
+      ActorSystem system, Map<PluginKind, List<String>> plugins, BiFunction<PluginKind, String, Optional<String>> pluginOfEntity) {
     this.system = (ExtendedActorSystem) system;
     this.config = system.settings().config();
     this.plugins = plugins;
+    this.pluginOfEntity = pluginOfEntity;
   }
 
-  public Optional<EventTable> events(Use use) {
-    return tablesOf(plugins.journal(), use).map(PluginTables::events);
+  public Optional<TablesOfKind<EventTable>> events(Use use) {
+    return tablesOf(PluginKind.JOURNAL, use, PluginTables::events);
   }
 
-  public Optional<JdbcEventTable> writableEvents() {
-    return events(Use.WRITING).map(JdbcEventTable.class::cast);
+  public Optional<TablesOfKind<SnapshotTable>> snapshots(Use use) {
+    return tablesOf(PluginKind.SNAPSHOTS, use, PluginTables::snapshots);
   }
 
-  /** Returns the events of JDBC's default DAO, on any database. */
-  public Optional<JdbcEventTable> orderedEvents() {
-    return events(Use.LISTING)
-        .filter(JdbcEventTable.class::isInstance)
-        .map(JdbcEventTable.class::cast);
+  public Optional<TablesOfKind<StateTable>> states(Use use) {
+    return tablesOf(PluginKind.STATES, use, PluginTables::states);
   }
 
-  /** Returns the offsets of projections, if they are in the database of those events. */
-  public Optional<OffsetTable> projectionOffsets() {
-    return orderedEvents().flatMap(events -> OffsetTable.in(events.table.database(), config));
+  /** Returns the tables of a kind that can at least be listed. */
+  public List<? extends IdTable> all(PluginKind kind) {
+    return switch (kind) {
+      case JOURNAL -> allOf(events(Use.LISTING));
+      case SNAPSHOTS -> allOf(snapshots(Use.LISTING));
+      case STATES -> allOf(states(Use.LISTING));
+    };
   }
 
-  public Optional<SnapshotTable> snapshots(Use use) {
-    return tablesOf(plugins.snapshotStore(), use).map(PluginTables::snapshots);
+  /** Returns the tables of a class, such as the journals of JDBC. */
+  public <T extends IdTable> List<T> all(Class<T> type) {
+    return Stream.of(PluginKind.values()).flatMap(kind -> all(kind).stream()).filter(type::isInstance).map(type::cast).toList();
   }
 
-  public Optional<StateTable> states(Use use) {
-    return tablesOf(plugins.stateStore(), use).map(PluginTables::states);
+  private static <T extends IdTable> List<T> allOf(Optional<TablesOfKind<T>> tables) {
+    return tables.map(TablesOfKind::all).orElse(List.of());
   }
 
-  /** Returns the journal's ids, also in the legacy schema, and also those of deleted events. */
-  public Optional<NameColumn> eventIds() {
-    return events(Use.LISTING).map(EventTable::ids).or(() -> legacyIds(plugins.journal()));
+  @SuppressWarnings("unchecked") // each kind has one class of table
+  private synchronized <T extends IdTable> Optional<TablesOfKind<T>> tablesOf(
+      PluginKind kind, Use use, Function<PluginTables, T> table) {
+    List<String> ids = idsOf(kind);
+    if (ids.isEmpty() || ids.stream().anyMatch(id -> obstacle(id, use).isPresent())) {
+      return Optional.empty();
+    }
+    return Optional.of((TablesOfKind<T>) found.computeIfAbsent(kind, _ ->
+        new TablesOfKind<>(ids.stream().map(this::connected).map(table).toList(), id -> pluginOfEntity.apply(kind, id))));
   }
 
-  public Optional<NameColumn> snapshotIds() {
-    return snapshots(Use.LISTING)
-        .map(SnapshotTable::ids)
-        .or(() -> legacyIds(plugins.snapshotStore()));
+  private List<String> idsOf(PluginKind kind) {
+    return plugins.getOrDefault(kind, List.of());
   }
 
-  Optional<NameColumn> stateIds() {
-    return states(Use.LISTING).map(StateTable::ids);
+  /** Returns how the tables compare ids and tags. */
+  public synchronized Collations collations() {
+    if (collations == null) {
+      collations = Collations.of(this);
+    }
+    return collations;
   }
 
-  private Optional<NameColumn> legacyIds(Optional<String> pluginId) {
-    return pluginId.flatMap(id ->
-        Optional.ofNullable(LEGACY_TABLES.get(daoOf(config, id)))
-            .map(key -> ((JdbcTables) connected(id)).legacyIds(key)));
+  /** Returns the offsets of JDBC and Slick projections in the database of the first journal. */
+  public List<OffsetTable> offsets() {
+    return all(OrderedEventTable.class).stream().limit(1).flatMap(it -> OffsetTable.in(it.table.database(), config).stream()).toList();
   }
 
-  private static String daoOf(Config config, String id) {
-    return config.hasPath(id + ".dao") ? config.getString(id + ".dao") : "";
+  /** Returns the same for R2DBC. */
+  public Optional<SliceOffsetTable> sliceOffsets() {
+    return all(R2dbcEventTable.class).stream().findFirst().flatMap(R2dbcEventTable::sliceOffsets);
+  }
+
+  /** Returns why not all plugins can be used by their tables. */
+  public Optional<String> obstacle(Use use) {
+    return Stream.of(PluginKind.values())
+        .flatMap(kind -> idsOf(kind).stream())
+        .flatMap(id -> obstacle(id, use).map(why -> "of " + id + ", " + why).stream())
+        .findFirst();
+  }
+
+  /** Returns a new change log for each plugin; none unless all can have one. */
+  public List<ChangeLog> changeLogs() {
+    List<ChangeLog> logs = new ArrayList<>();
+    if (obstacle(Use.WRITING).isPresent() || all(IdTable.class).stream().anyMatch(it -> it.table.database().dialect().isEmpty())) {
+      return logs;
+    }
+    List<Watched> offsets =
+        Stream.concat(offsets().stream().map(OffsetTable::watched), sliceOffsets().map(SliceOffsetTable::watched).stream()).toList();
+    for (PluginKind kind : PluginKind.values()) {
+      all(kind).forEach(it -> logs.add(new ChangeLog(kind, it.table.database(), it.watched(), logs.isEmpty() ? offsets : List.of())));
+    }
+    return logs;
   }
 
   /** Returns whether a plugin of JDBC has a DAO whose tables are known. */
   public static boolean knowsDao(Config config, String id) {
-    String dao = daoOf(config, id);
-    return DEFAULT_DAOS.contains(dao) || LEGACY_TABLES.containsKey(dao);
+    return config.hasPath(id + ".dao") && KNOWN_DAOS.contains(config.getString(id + ".dao"));
   }
 
-  private Optional<PluginTables> tablesOf(Optional<String> pluginId, Use use) {
-    return pluginId.filter(id -> obstacle(id, use).isEmpty()).map(this::connected);
-  }
-
-  private PluginTables connected(String pluginId) {
+  private synchronized PluginTables connected(String pluginId) {
     return open.computeIfAbsent(
         pluginId,
-        id ->
-            isR2dbc(id)
-                ? new R2dbcTables(system, id, new R2dbcSettings(config, id))
-                : new JdbcTables(system, id));
+        id -> isR2dbc(id) ? new R2dbcTables(system, id, new R2dbcSettings(config, id)) : new JdbcTables(system, id));
   }
 
   private boolean isR2dbc(String id) {
     return R2DBC_PLUGINS.containsValue(config.getString(id + ".class"));
   }
 
-  /** Returns whether a plugin is of a kind, such as "journal", and is read without its classes. */
-  public boolean needsOnlySettings(String id, String kind) {
-    return config.getString(id + ".class").equals(R2DBC_PLUGINS.get(kind))
-        && obstacle(id, Use.READING).isEmpty();
+  /** Returns whether a plugin is of a kind, such as "journal", and is used without its classes. */
+  public boolean needsOnlySettings(String id, String kind, Use use) {
+    return config.getString(id + ".class").equals(R2DBC_PLUGINS.get(kind)) && obstacle(id, use).isEmpty();
   }
 
   /** Returns why a use must go through the plugin. */
   private Optional<String> obstacle(String id, Use use) {
     if (isR2dbc(id)) {
-      return use == Use.WRITING
-          ? Optional.of("Troupe does not write the tables of R2DBC")
-          : new R2dbcSettings(config, id).obstacle(system.dynamicAccess().classLoader());
+      R2dbcSettings settings = new R2dbcSettings(config, id);
+      return use == Use.WRITING && settings.writesMore()
+          ? Optional.of("it fills further columns or tables by code")
+          : settings.obstacle(system.dynamicAccess().classLoader());
     }
     String className = config.getString(id + ".class");
-    if (!className.equals(JDBC + "state.JdbcDurableStateStoreProvider")
-        && !DEFAULT_DAOS.contains(daoOf(config, id))) {
-      return Optional.of(
-          className.startsWith(JDBC)
-              ? "its dao is not the default one"
-              : "only the plugin knows how it stores them");
+    if (!className.equals(JDBC + "state.JdbcDurableStateStoreProvider") && !knowsDao(config, id)) {
+      return Optional.of(className.startsWith(JDBC) ? "its dao is not the default one" : "only the plugin knows how it stores them");
     } else if (use == Use.LISTING) {
       return Optional.empty();
     } else if (!className.startsWith(JDBC)) {
-      return Optional.of(
-          "its class is not that of pekko-persistence-jdbc, and may change payloads");
+      return Optional.of("its class is not that of pekko-persistence-jdbc, and may change payloads");
     }
     Database database = connected(id).database();
     return database.isServed()
         ? Optional.empty()
-        : Optional.of("its database is " + database.product() + ", and not PostgreSQL or H2");
+        : Optional.of("its database is " + database.product() + ", and not PostgreSQL, MariaDB or H2");
   }
 
   /** Returns a warning for each plugin through which a copy has passed objects instead of bytes. */
   public List<String> warnings(Use use, Copied copied) {
     return Stream.of(
-            plugins
-                .journal()
-                .filter(id -> copied.events() > 0)
-                .flatMap(id -> warning("events", id, use)),
-            plugins
-                .snapshotStore()
-                .filter(id -> copied.snapshots() > 0)
-                .flatMap(id -> warning("snapshots", id, use)),
-            plugins
-                .stateStore()
-                .filter(id -> copied.states() > 0)
-                .flatMap(id -> warning("states", id, use)))
+            warning(PluginKind.JOURNAL, "events", copied.events(), use),
+            warning(PluginKind.SNAPSHOTS, "snapshots", copied.snapshots(), use),
+            warning(PluginKind.STATES, "states", copied.states(), use))
         .flatMap(Optional::stream)
         .toList();
   }
 
-  private Optional<String> warning(String what, String id, Use use) {
-    return obstacle(id, use)
-        .map(why ->
-            "%s were serialized again, which drops each stored field that their classes lack. They went through %s, as %s"
-                .formatted(what, id, why));
+  private Optional<String> warning(PluginKind kind, String what, long count, Use use) {
+    return idsOf(kind).stream().filter(_ -> count > 0).findFirst().flatMap(id -> obstacle(id, use).map(why ->
+        "%s were serialized again, which drops each stored field that their classes lack. They went through %s, as %s"
+            .formatted(what, id, why)));
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     open.values().forEach(tables -> tables.database().close());
   }
 }

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import java.util.ArrayList;
+
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,7 +16,6 @@ import troupe.shaded.protobuf.UnsafeByteOperations;
 
 /** The statements of one transaction of a {@link Database}. Not thread-safe. */
 final class Transaction {
-  private static final int ROWS_AT_ONCE = 1_000;
 
   /** Carries a failure to the {@link Database}, which names the plugin. */
   static final class Failed extends RuntimeException {
@@ -63,8 +64,14 @@ final class Transaction {
 
   private final Connection connection;
 
-  Transaction(Connection connection) {
+  private final int rowsAtOnce;
+
+  /**
+   * @param hasSmallRows false if the rows of a query have payloads of any size
+   */
+  Transaction(Connection connection, boolean hasSmallRows) {
     this.connection = connection;
+    this.rowsAtOnce = hasSmallRows ? 1_000 : 16;
   }
 
   private static <T> T call(Call<T> call) {
@@ -75,19 +82,12 @@ final class Transaction {
     }
   }
 
-  void useRepeatableReads() {
-    try {
-      connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-    } catch (SQLException e) {
-      throw new Failed(e);
-    }
-  }
 
   /** Passes on each row. The consumer may run further queries of this transaction. */
   void query(String sql, Consumer<Row> each, Object... values) {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       bind(statement, values);
-      statement.setFetchSize(ROWS_AT_ONCE);
+      statement.setFetchSize(rowsAtOnce);
       try (ResultSet rows = statement.executeQuery()) {
         Row row = new Row(rows);
         while (rows.next()) {
@@ -106,10 +106,30 @@ final class Transaction {
     return found[0];
   }
 
-  void update(String sql, Object... values) {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      bind(statement, values);
-      statement.executeUpdate();
+
+  /** Returns the texts in the first column of a query. */
+  List<String> texts(String sql, Object... values) {
+    List<String> found = new ArrayList<>();
+    query(sql, row -> found.add(row.text(1)), values);
+    return found;
+  }
+
+  /** Returns the number of rows that a statement has met. */
+  int update(String sql, Object... values) {
+    return call(() -> {
+      try (PreparedStatement statement = connection.prepareStatement(sql)) {
+        bind(statement, values);
+        return statement.executeUpdate();
+      }
+    });
+  }
+
+  /** Runs statements without parameters. */
+  void execute(List<String> statements) {
+    try (java.sql.Statement statement = connection.createStatement()) {
+      for (String sql : statements) {
+        statement.execute(sql);
+      }
     } catch (SQLException e) {
       throw new Failed(e);
     }

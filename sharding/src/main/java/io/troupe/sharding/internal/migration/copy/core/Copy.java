@@ -31,7 +31,6 @@ public final class Copy implements Closeable {
   private final OrderedTasks tasks;
   private final LongAdder missingCount = new LongAdder();
   private final LongAdder histories = new LongAdder();
-  private final LongAdder notScanned = new LongAdder();
   private Runnable beforeEachWrite = () -> {};
   private long ids;
 
@@ -98,16 +97,15 @@ public final class Copy implements Closeable {
       return;
     }
     History history = entity.history();
-    EventRows rows = new EventRows(entity.staged());
     long[] previous = {Math.max(stored, KeptEvents.goneTo(history))};
     long[] order = {0};
     entity
         .events(stored)
         .forEachOrdered(event -> {
           EventRecord.Builder record = event.toBuilder().setPrevious(previous[0]);
-          notScanned.add(rows.complete(record) ? 0 : 1);
+          
           previous[0] = Entity.numberOf(event);
-          order[0] = Math.max(order[0], record.getOffset());
+          order[0] = Math.max(order[0], staging.orderOf(event));
           addMissing(order[0], history.toBuilder().addEvents(record).build());
         });
     checked.add(
@@ -126,10 +124,6 @@ public final class Copy implements Closeable {
     missingCount.increment();
   }
 
-  /** Returns whether the check has met an event that no scan of the source has found. */
-  public boolean hasEventsWithoutRows() {
-    return notScanned.sum() > 0;
-  }
 
   /** Sets a check that may end {@link #write} by throwing. It runs often, and must not block. */
   public void beforeEachWrite(Runnable check) {

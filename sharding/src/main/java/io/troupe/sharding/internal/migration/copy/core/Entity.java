@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
@@ -30,10 +32,12 @@ public record Entity(StagedId.Builder staged, Spool spool) {
 
   /** Returns the events after a number. Those up to the destination's highest may be missing. */
   public Stream<EventRecord> events(long after) {
+    EventRows rows = new EventRows(staged);
     return staged.getEventsList().stream()
         .filter(page -> page.getNumber() > after)
         .flatMap(page -> spool.read(page).getHistory().getEventsList().stream())
-        .filter(event -> numberOf(event) > after);
+        .filter(event -> numberOf(event) > after)
+.map(rows::complete);
   }
 
   public static long numberOf(EventRecord event) {

@@ -24,22 +24,19 @@ final class EventRows {
             .toArray();
   }
 
-  /** Returns whether the scan has found this event. Call it by ascending number. */
-  boolean complete(EventRecord.Builder record) {
-    long number = record.getEvent().getSequenceNr();
-    boolean isFound = false;
+  /** Returns an event with what the scan has found. Call it by ascending number. */
+  EventRecord complete(EventRecord event) {
+    EventRecord.Builder record = event.toBuilder();
+    long number = Entity.numberOf(event);
     for (; next < rows.length && staged.getRowNumbers(rows[next]) <= number; next++) {
       if (staged.getRowNumbers(rows[next]) == number) {
-        isFound = true;
         String tag = staged.getRowTags(rows[next]);
         if (!tag.isEmpty() && !record.getEvent().getTagsList().contains(tag)) {
           record.getEventBuilder().addTags(tag);
         }
-        if (staged.getRowOrders(rows[next]) > 0) {
-          record.setOffset(staged.getRowOrders(rows[next]));
-        }
+        record.setOffset(staged.getRowOrders(rows[next]));
       }
     }
-    return isFound;
+    return record.build();
   }
 }

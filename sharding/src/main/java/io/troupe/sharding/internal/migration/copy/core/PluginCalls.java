@@ -1,5 +1,8 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
+import io.troupe.sharding.internal.migration.tables.DatabaseFailure;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.Refusal;
 import java.util.concurrent.CancellationException;
@@ -53,6 +56,9 @@ public final class PluginCalls {
     } catch (RefusedIdException | CancellationException known) {
       throw known;
     } catch (RuntimeException failure) {
+      if (failure instanceof DatabaseFailure it && !it.is(DatabaseFailure.Cause.ROW)) {
+        throw failure; // such as a database that is read-only for a while
+      }
       probe.run();
       throw new RefusedIdException("the plugin fails for it: " + Job.reasonOf(failure));
     }

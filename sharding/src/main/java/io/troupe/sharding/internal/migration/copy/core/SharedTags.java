@@ -37,15 +37,7 @@ public final class SharedTags {
     }
   }
 
-  /** Adds what earlier copies of the same types have seen. */
-  public void load(CopiedChoice notes) {
-    ofChosen.putAll(notes.getTagsMap());
-    ofOthers.putAll(notes.getOtherTagsMap());
-  }
 
-  public void save(CopiedChoice.Builder notes) {
-    notes.clearTags().putAllTags(ofChosen).clearOtherTags().putAllOtherTags(ofOthers);
-  }
 
   /** Throws a {@link Refusal} that names the shared tags, or returns warnings. */
   public List<String> requireNone() {

@@ -16,13 +16,19 @@ public final class StagedIds implements Closeable {
 
   private final Spool spool;
   private final DiskSorter sorter;
+  private volatile boolean isEmpty = true;
 
   StagedIds(Path directory, Spool spool) {
     this.spool = spool;
     this.sorter = new DiskSorter(directory, MEMORY_BYTES);
   }
 
+  boolean isEmpty() {
+    return isEmpty;
+  }
+
   public void add(StagedId.Builder fragment) {
+    isEmpty = false;
     long key = fragment.getId().hashCode();
     byte[] bytes = fragment.build().toByteArray();
     try {

@@ -1,5 +1,8 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.migration.source.TimeOffsets;
+
 import io.troupe.sharding.internal.base.ScratchSpace;
 import io.troupe.sharding.internal.migration.export.RecordSink;
 import io.troupe.sharding.internal.migration.export.Scope;
@@ -24,6 +27,8 @@ public final class Staging implements RecordSink, Closeable {
 
   /** The events of the history that is being added. */
   private EventPages events;
+
+  private volatile boolean isOrderedByTime;
 
   public Staging(Destination destination, ScratchSpace scratch) throws IOException {
     this.destination = destination;
@@ -52,6 +57,20 @@ public final class Staging implements RecordSink, Closeable {
     } else {
       ids.add(fragment.addOthers(spool.add(record.toBuilder(), 0)));
     }
+  }
+
+  /** Has the time of an event without an offset stand for one, in ticks of 100 ns. */
+  public void orderByTime() {
+    isOrderedByTime = true;
+  }
+
+  long orderOf(EventRecord event) {
+    return isOrderedByTime && event.getOffset() == 0 ? event.getEvent().getTimestamp() * TimeOffsets.TICKS_IN_MILLI : event.getOffset();
+  }
+
+  /** Returns whether nothing was staged. */
+  public boolean isEmpty() {
+    return ids.isEmpty();
   }
 
   /** Returns the directory of the temporary files. Others must delete theirs before the close. */

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
+import java.util.Set;
+
 import io.troupe.sharding.internal.migration.tables.Collation;
 import io.troupe.sharding.internal.migration.tables.Collations;
 import io.troupe.sharding.internal.node.job.Refusal;
@@ -36,6 +38,11 @@ public final class TagSpellings {
         && (isCopied.size() < MAX_TAGS || isCopied.containsKey(tag))) {
       isCopied.merge(tag, isOfThisCopy, Boolean::logicalOr);
     }
+  }
+
+  /** Returns whether a tag was seen that is not among these. */
+  public boolean hasOtherThan(Set<String> known) {
+    return !known.containsAll(isCopied.keySet());
   }
 
   /** Throws a {@link Refusal} that names such tags, or returns warnings. Blocks. */

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.copy.file;
 
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
@@ -8,7 +10,6 @@ import io.troupe.sharding.internal.migration.copy.core.Copy;
 import io.troupe.sharding.internal.migration.copy.core.Counter;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.copy.store.StoreRows;
 import io.troupe.sharding.internal.node.job.Refusal;

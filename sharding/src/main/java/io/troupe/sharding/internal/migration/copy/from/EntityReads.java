@@ -1,10 +1,14 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
+import io.troupe.sharding.internal.base.PluginKind;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
+import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.base.pekko.SnapshotClient;
 import io.troupe.sharding.internal.migration.copy.core.EventPages;
 import io.troupe.sharding.internal.migration.copy.core.PluginCalls;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.core.Spool;
 import io.troupe.sharding.internal.migration.source.EventTimes;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
@@ -83,7 +87,7 @@ public final class EntityReads {
             .filter(id -> tables.states().isEmpty())
             .map(id -> OtherPlugins.stateStore(system, id))
             .orElse(null);
-    this.checksSpellings = ofSource.eventIds().isEmpty();
+    this.checksSpellings = ofSource.all(PluginKind.JOURNAL).isEmpty();
     this.events = new EventCodec(system);
     this.times = new EventTimes(system, source);
     this.payloads = new PayloadCodec(system);
@@ -97,16 +101,20 @@ public final class EntityReads {
    * Reads from the plugins that {@code wanted} says are read, unless a scan of a table has put the
    * data into it.
    *
-   * @param stored the highest number in the destination; earlier events are not read
-   * @param isOrderedByTime whether the events' timestamps stand for their offsets
+   * @param from the events before this number are not read
+   * @param places gets those of the events that a table gives
    */
-  public StagedId.Builder read(StagedId wanted, long stored, boolean isOrderedByTime) {
+  public StagedId.Builder read(StagedId wanted, long from, PlaceListener places) {
     return calls.run(
         isRepeated -> {
           StagedId.Builder staged = wanted.toBuilder();
           if (wanted.getIsJournalRead() && !isScanned(wanted)) {
-            readHistory(
-                staged.clearHistory().clearEvents().clearSnapshots(), stored, isOrderedByTime);
+            staged.clearHistory().clearEvents().clearSnapshots().setReadFrom(from);
+            if (tables.events().isPresent()) {
+              tables.readHistory(staged, from, places);
+            } else {
+              readHistory(staged);
+            }
           }
           if (wanted.getIsSnapshotStoreRead()
               && staged.getSnapshotsCount() == 0
@@ -123,10 +131,6 @@ public final class EntityReads {
         () -> probe(wanted.getId()));
   }
 
-  /** Returns the highest sequence number of an id in the journal. */
-  long highest(String id) {
-    return calls.run(isRepeated -> highestOnce(id), () -> probe(id));
-  }
 
   /** An id that has saved a snapshot after the scan of the events is read again. */
   private static boolean isScanned(StagedId wanted) {
@@ -135,11 +139,9 @@ public final class EntityReads {
             .allMatch(it -> it.getNumber() <= wanted.getHistory().getHighest());
   }
 
-  /** Throws unless all plugins answer. */
+  /** Throws unless all plugins answer. The failure of a table says itself whether it concerns a row. */
   private void probe(String id) {
-    tables.events().ifPresent(it -> it.highest(PluginCalls.PROBE));
-    tables.snapshots().ifPresent(it -> it.newest(PluginCalls.PROBE, 0));
-    tables.states().ifPresent(it -> it.read(PluginCalls.PROBE));
+    
     Optional.ofNullable(journal).ifPresent(it -> PluginCalls.probe(id, it::highest));
     Optional.ofNullable(snapshots)
         .ifPresent(it -> Blocking.await(it.newest(PluginCalls.PROBE, Long.MAX_VALUE)));
@@ -151,11 +153,7 @@ public final class EntityReads {
     return staged.getHasSnapshotInSource() || staged.getHistory().getDeletedTo() > 0;
   }
 
-  private void readHistory(StagedId.Builder staged, long stored, boolean isOrderedByTime) {
-    if (tables.events().isPresent()) {
-      tables.readHistory(staged, stored);
-      return;
-    }
+  private void readHistory(StagedId.Builder staged) {
     String id = staged.getId();
     SourceEvents source = Objects.requireNonNull(journal);
     for (int reads = 1; reads <= MAX_READS; reads++) {
@@ -164,21 +162,19 @@ public final class EntityReads {
       if (highest == 0) {
         return;
       }
-      long from = Math.max(1, Math.min(stored, highest));
+      long from = Math.max(1, Math.min(staged.getReadFrom(), highest));
       EventPages pages = new EventPages(fragments.spool());
       UnaryOperator<PersistentRepr> timed = times.of(id, from, highest);
       Set<String> spellings = new ConcurrentSkipListSet<>(Set.of(id));
-      source.replay(
-          id,
-          from,
-          highest,
-          Long.MAX_VALUE,
-          event -> {
+      // A replay of JDBC 1.1 may end at a gap, so the next one goes on behind it.
+      for (long next = from, before = 0; next > before && next <= highest; before = next, next = pages.last() + 1) {
+      source.replay(id, next, highest, Long.MAX_VALUE, event -> {
             if (checksSpellings && spellings.size() == 1) {
               spellings.add(event.persistenceId());
             }
-            fragments.addEvent(id, pages, record(timed.apply(event), isOrderedByTime));
+            fragments.addEvent(id, pages, record(timed.apply(event)));
           });
+      }
       if (spellings.size() > 1) {
         throw new RefusedIdException(SourceSpellings.mixed(spellings));
       }
@@ -188,7 +184,7 @@ public final class EntityReads {
         continue; // events were deleted, perhaps for a snapshot that is beyond the listed number
       }
       if (first != 0 ? first <= pages.first() : pages.first() == 0) {
-        Fragments.addHistory(staged, pages, first, highest);
+        Fragments.addHistory(staged, pages, new Bounds(first, pages.last(), highest));
         return;
       }
     }
@@ -210,13 +206,13 @@ public final class EntityReads {
     return first.get();
   }
 
-  private EventRecord record(PersistentRepr stored, boolean isOrderedByTime) {
+  private EventRecord record(PersistentRepr stored) {
     String what = "event " + stored.sequenceNr();
     Event event = orRefuse(what, () -> events.encode(stored));
     return EventRecord.newBuilder()
-        .setEvent(event)
+        .setEvent(event.toBuilder().setTimestamp(Math.max(0, stored.timestamp())))
         .setWriter(Objects.requireNonNullElse(stored.writerUuid(), ""))
-        .setOffset(isOrderedByTime ? stored.timestamp() * TimeOffsets.TICKS_IN_MILLI : 0)
+        
         .build();
   }
 
@@ -226,25 +222,25 @@ public final class EntityReads {
    */
   private void readSnapshot(StagedId.Builder staged) {
     String id = staged.getId();
-    long highest = staged.getHistory().getHighest();
+    long highest = Math.max(staged.getHistory().getHighest(), staged.getHistory().getSkippedTo());
     Optional<Snapshot> newest = snapshotUpTo(id, Long.MAX_VALUE);
     long number = newest.map(Snapshot::getSequenceNr).orElse(0L);
     if (number > highest && highestOnce(id) > highest) {
       newest = snapshotUpTo(id, highest);
     } else if (number > highest) {
-      staged.clearEvents().setHistory(Fragments.history(id, number, number));
+      staged.getHistoryBuilder().setPersistenceId(id).setSkippedTo(number);
     }
     newest.ifPresent(snapshot -> fragments.addSnapshot(staged, snapshot));
   }
 
   private long highestOnce(String id) {
-    return journal != null ? journal.highest(id) : tables.events().orElseThrow().highest(id);
+    return journal != null ? journal.highest(id) : tables.events().orElseThrow().reading(id).bounds(id).highest();
   }
 
   private Optional<Snapshot> snapshotUpTo(String id, long number) {
     return snapshots != null
         ? Blocking.await(snapshots.newest(id, number)).map(this::serialized)
-        : tables.snapshots().orElseThrow().newest(id, number);
+        : tables.snapshots().orElseThrow().reading(id).newest(id, number);
   }
 
   private Snapshot serialized(SelectedSnapshot selected) {
@@ -271,7 +267,7 @@ public final class EntityReads {
     if (tables.states().isPresent()) {
       tables
           .states()
-          .get()
+          .get().reading(staged.getId())
           .read(staged.getId())
           .ifPresent(state -> fragments.addState(staged, state));
       return;

@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
+import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
 import io.troupe.sharding.internal.migration.copy.core.EventPages;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.core.Spool;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.DurableState;
@@ -19,29 +21,31 @@ record Fragments(Spool spool, int maxObjectBytes) {
   /** A command holds at most so many bytes beside an object and its texts. */
   private static final int COMMAND_BYTES = 64;
 
-  static History.Builder history(String id, long deletedTo, long highest) {
-    return History.newBuilder().setPersistenceId(id).setDeletedTo(deletedTo).setHighest(highest);
-  }
 
   void addEvent(String id, EventPages pages, EventRecord record) {
     Event event = record.getEvent();
+    if (!event.hasEvent()) {
+      throw new RefusedIdException("the row of its event " + event.getSequenceNr() + " has no event of Pekko");
+    }
     requireSize(
         "event " + event.getSequenceNr(), id + record.getWriter(), event.getSerializedSize());
     pages.add(record);
   }
 
-  /**
-   * @param first the number of the id's first event that is not deleted; 0 if there is none
-   */
-  static void addHistory(StagedId.Builder staged, EventPages pages, long first, long highest) {
-    if (first != 0 && pages.last() != highest) {
-      throw new RefusedIdException("its events end before its highest number, which is " + highest);
-    }
-    staged.addAllEvents(pages.end());
-    staged.setHistory(history(staged.getId(), first == 0 ? highest : first - 1, highest));
+  static void addHistory(StagedId.Builder staged, EventPages pages, Bounds bounds) {
+    long last = bounds.first() == 0 ? bounds.highest() : bounds.last();
+    staged.addAllEvents(pages.end()).setHistory(
+        History.newBuilder()
+            .setPersistenceId(staged.getId())
+            .setDeletedTo(bounds.first() == 0 ? last : bounds.first() - 1)
+            .setHighest(last)
+            .setSkippedTo(bounds.highest() > last ? bounds.highest() : 0));
   }
 
   void addSnapshot(StagedId.Builder staged, Snapshot snapshot) {
+    if (!snapshot.hasState()) {
+      throw new RefusedIdException("the row of its newest snapshot has no snapshot of Pekko");
+    }
     requireSize("snapshot", staged.getId(), snapshot.getSerializedSize());
     SavedSnapshot.Builder saved = SavedSnapshot.newBuilder().setSnapshot(snapshot);
     staged.addSnapshots(

@@ -18,7 +18,6 @@ import java.util.function.UnaryOperator;
  * refuses those that the store cannot take. Not thread-safe, but for {@link #ids}.
  */
 final class Listing implements Closeable {
-  private final Staging staging;
   private final TypeFilter types;
   private final Refusals refusals;
   private final Consumer<String> leftOut;
@@ -28,13 +27,10 @@ final class Listing implements Closeable {
   /** Adds what is found out about ids to a listing, and reports the progress. */
   record Marks(Listing listing, Counter counter) {
     void add(String id, UnaryOperator<StagedId.Builder> mark) {
-      count();
+      counter.count();
       listing.add(mark.apply(StagedId.newBuilder().setId(id)));
     }
 
-    void count() {
-      counter.count();
-    }
   }
 
   /**
@@ -42,7 +38,6 @@ final class Listing implements Closeable {
    */
   Listing(Staging staging, TypeFilter types, Refusals refusals, Consumer<String> leftOut) {
     this.leftOut = leftOut;
-    this.staging = staging;
     this.types = types;
     this.refusals = refusals;
     this.ids = staging.newIds();
@@ -57,23 +52,15 @@ final class Listing implements Closeable {
     return offered;
   }
 
+
+
   void add(StagedId.Builder found) {
-    addTo(ids, found);
-  }
-
-  /** Returns a place for ids of which not all may have to be read. The caller closes it. */
-  StagedIds newCandidates() {
-    return staging.newIds();
-  }
-
-  /** Does the same as {@link #add} for such a place. */
-  void addTo(StagedIds candidates, StagedId.Builder found) {
     offered++;
     if (!types.includes(found.getId())) {
       leftOut.accept(found.getId());
     } else if (isFit(found.getId())) {
       types.meet(found.getId());
-      candidates.add(found);
+      ids.add(found);
     }
   }
 

@@ -1,11 +1,12 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import com.typesafe.config.Config;
 import io.troupe.sharding.internal.base.pekko.JournalClient;
 import io.troupe.sharding.internal.base.pekko.StartedReadJournals;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.migration.copy.core.PluginCalls;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.source.BlockingStreams;
 import io.troupe.sharding.internal.migration.source.KnownJournal;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;

@@ -1,9 +1,10 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.tables.Collation;
@@ -34,10 +35,7 @@ final class SourceSpellings {
   /** One id of each type that is not chosen. */
   private final Map<String, String> ofOtherTypes = new HashMap<>();
 
-  /** The first of the ids that are new here, and have older events than the changes. */
-  private final List<String> renamed = new ArrayList<>();
 
-  private final AtomicBoolean hasRefused = new AtomicBoolean();
 
   SourceSpellings(CopySource source, Collations collations, TypeFilter types, Refusals refusals) {
     this.source = source;
@@ -70,87 +68,43 @@ final class SourceSpellings {
     return collation.areSame(one + "|", other + "|");
   }
 
+
+
+
+
   /**
    * Checks an id after it was read, so that no row that was read escapes. Thread-safe.
    *
-   * @param stored the id's highest number in the destination
-   * @param isWhole false if earlier copies have checked the events up to that number
+   * @param mayBeGone whether an id that the source has only with another spelling counts as absent
    */
-  void check(StagedId wanted, long stored, boolean isWhole) {
-    String id = wanted.getId();
+  void check(StagedId.Builder read, boolean mayBeGone) {
+    String id = read.getId();
     Set<String> ofHistory = new TreeSet<>();
-    if (wanted.getIsJournalRead()) {
-      collations
-          .eventIds()
-          .ifPresent(it -> ofHistory.addAll(it.column().spellingsOf(id, isWhole ? 0 : stored)));
+    if (read.getIsJournalRead()) {
+      long from = mayBeGone ? read.getReadFrom() - 1 : 0;
+      collations.eventIds().ifPresent(it -> ofHistory.addAll(it.column().spellingsOf(id, from)));
     }
-    if (wanted.getIsSnapshotStoreRead()) {
+    if (read.getIsSnapshotStoreRead()) {
       ofHistory.addAll(spellingsIn(collations.snapshotIds(), id));
     }
-    requireOnly(id, ofHistory);
-    if (wanted.getIsStateStoreRead()) {
-      requireOnly(id, spellingsIn(collations.stateIds(), id));
+    if (!isOnly(id, ofHistory, mayBeGone)) {
+      read.clearHistory().clearEvents().clearSnapshots().clearReadFrom();
     }
-    if (!isWhole
-        && stored == 0
-        && wanted.getIsJournalRead()
-        && !wanted.getChangedList().contains(1L)) {
-      collations.eventIds().ifPresent(it -> noteRenamed(id));
+    if (read.getIsStateStoreRead() && !isOnly(id, spellingsIn(collations.stateIds(), id), mayBeGone)) {
+      read.clearOthers();
     }
-  }
-
-  private synchronized void noteRenamed(String id) {
-    if (renamed.size() <= Collation.BATCH) {
-      renamed.add(id);
-    }
-  }
-
-  /**
-   * Checks the ids of the store that a new id may have replaced: the source may have deleted all
-   * rows with the old spelling. Call it after the last {@link #check}.
-   */
-  synchronized void checkReplaced(StoreRecords store) {
-    if (renamed.isEmpty()) {
-      return;
-    }
-    Collation ids = collations.eventIds().orElseThrow();
-    List<String> batch = new ArrayList<>();
-    store.listEvents(id -> {
-      if (types.includes(id) && batch.add(id) && batch.size() == Collation.BATCH) {
-        checkReplaced(ids, batch);
-      }
-    });
-    checkReplaced(ids, batch);
-  }
-
-  /** Empties the batch. If not all new ids are noted, each id is looked up. */
-  private void checkReplaced(Collation ids, List<String> batch) {
-    Consumer<String> lookUp =
-        id -> refusals.unlessRefused(id, () -> requireOnly(id, ids.column().spellingsOf(id)));
-    if (renamed.size() > Collation.BATCH) {
-      batch.forEach(lookUp);
-    } else {
-      ids.divide(
-          batch,
-          renamed,
-          (id, part) -> {
-            if (part % 2 == 1) {
-              lookUp.accept(id);
-            }
-          });
-    }
-    batch.clear();
   }
 
   private static Set<String> spellingsIn(Optional<Collation> collation, String id) {
     return collation.map(it -> it.column().spellingsOf(id)).orElse(Set.of());
   }
 
-  private void requireOnly(String id, Set<String> spellings) {
+  private boolean isOnly(String id, Set<String> spellings, boolean mayBeGone) {
     if (spellings.stream().allMatch(id::equals)) {
-      return;
+      return true;
+    } else if (mayBeGone && !spellings.contains(id)) {
+      return false;
     }
-    hasRefused.set(true);
     if (spellings.size() == 1) {
       throw new RefusedIdException(
           ("the source stores it as %s, which is another id in Troupe: use that spelling, and"
@@ -171,11 +125,7 @@ final class SourceSpellings {
   }
 
   private void refuse(String id, String why) {
-    hasRefused.set(true);
     refusals.add(id, Printable.of(why));
   }
 
-  boolean hasRefused() {
-    return hasRefused.get();
-  }
 }

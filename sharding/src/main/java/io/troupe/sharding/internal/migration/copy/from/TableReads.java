@@ -1,98 +1,91 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import io.troupe.sharding.internal.migration.copy.core.Counter;
+import java.util.Deque;
 import io.troupe.sharding.internal.migration.copy.core.EventPages;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
-import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
+import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.migration.tables.EventTable;
+import io.troupe.sharding.internal.migration.tables.IdTable;
+import io.troupe.sharding.internal.node.job.Job;
+import java.util.List;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.migration.tables.SnapshotTable;
+import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.migration.tables.StateTable;
 import io.troupe.sharding.internal.migration.tables.Tables;
-import io.troupe.sharding.internal.node.job.Job;
-import io.troupe.sharding.internal.node.plugins.journal.Names;
-import io.troupe.sharding.internal.proto.export.StagedId;
-import io.troupe.sharding.internal.proto.store.EventRecord;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Optional;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
+import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
+
+import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 
 /**
  * Stages the stored bytes of those plugins whose tables can be read. A scan refuses no id: it
- * passes on an unfit one without data, and {@link EntityReads} then reads that id alone.
+ * passes on an unfit one without data, and {@link EntityReads} then reads that id alone. Several
+ * tables of one kind are not scanned, as each id must be looked for in all of them.
  */
 record TableReads(
-    Optional<EventTable> events,
-    Optional<SnapshotTable> snapshots,
-    Optional<StateTable> states,
+    Optional<TablesOfKind<EventTable>> events,
+    Optional<TablesOfKind<SnapshotTable>> snapshots,
+    Optional<TablesOfKind<StateTable>> states,
     Fragments fragments) {
   TableReads(Tables tables, Fragments fragments) {
-    this(
-        tables.events(Tables.Use.READING),
-        tables.snapshots(Tables.Use.READING),
-        tables.states(Tables.Use.READING),
-        fragments);
+    this(tables.events(Tables.Use.READING), tables.snapshots(Tables.Use.READING), tables.states(Tables.Use.READING), fragments);
   }
 
-  /** Passes on each id with its history. There must be a table of events. */
-  void scanEvents(TypeFilter types, Job job, Consumer<StagedId.Builder> each) {
-    Counter done = new Counter(job::report, "reading events", 0);
-    Consumer<Rows> end =
-        rows ->
-            each.accept(
-                unlessUnfit(rows.id, it -> rows.addTo(it, rows.pages.first()))
-                    .setHasEventsInSource(true));
-    Deque<Rows> open = new ArrayDeque<>();
-    events
-        .orElseThrow()
-        .readAll(
-            types.beginnings(),
-            (id, event, isDeleted) -> {
-              done.count();
-              if (!open.isEmpty() && !open.element().id.equals(id)) {
-                end.accept(open.remove());
-              }
-              if (open.isEmpty() && types.includes(id)) {
-                open.add(new Rows(id, fragments));
-              }
-              open.forEach(rows -> rows.add(event, isDeleted));
-            });
-    open.forEach(end);
+  private static <T extends IdTable> Optional<T> single(Optional<TablesOfKind<T>> tables) {
+    return tables.map(TablesOfKind::all).filter(all -> all.size() == 1).map(List::getFirst);
+  }
+
+  /** Passes on each id with its history, or returns false. */
+  boolean scanEvents(TypeFilter types, Job job, PlaceListener places, Consumer<StagedId.Builder> each) {
+    single(events).ifPresent(table -> {
+      Counter done = new Counter(job::report, "reading events", 0);
+      Consumer<Rows> end =
+          rows -> each.accept(
+              unlessUnfit(rows.id, it -> rows.addTo(it, new Bounds(rows.pages.first(), rows.pages.last(), rows.highest)))
+                  .setHasEventsInSource(true));
+      Deque<Rows> open = new ArrayDeque<>();
+      table.readAll(types.beginnings(), (id, event, isDeleted) -> {
+        done.count();
+        if (!open.isEmpty() && !open.element().id.equals(id)) {
+          end.accept(open.remove());
+        }
+        if (open.isEmpty() && types.includes(id)) {
+          open.add(new Rows(id, fragments, it -> table.place(id, it, places)));
+        }
+        open.forEach(rows -> rows.add(event, isDeleted));
+      });
+      open.forEach(end);
+    });
+    return single(events).isPresent();
   }
 
   /** Passes on each id with its newest snapshot, or returns false. Call it after the events. */
   boolean scanSnapshots(TypeFilter types, Job job, Consumer<StagedId.Builder> each) {
-    if (events.isEmpty() || snapshots.isEmpty()) {
-      return false;
-    }
-    Counter done = new Counter(job::report, "reading snapshots", 0);
-    snapshots
-        .get()
-        .readNewest(
-            types.beginnings(),
-            (id, snapshot) -> {
-              done.count();
-              each.accept(
-                  unlessUnfit(id, it -> fragments.addSnapshot(it, snapshot))
-                      .setHasSnapshotInSource(true));
-            });
-    return true;
+    single(snapshots).ifPresent(table -> {
+      Counter done = new Counter(job::report, "reading snapshots", 0);
+      table.readNewest(types.beginnings(), (id, snapshot) -> {
+        done.count();
+        each.accept(unlessUnfit(id, it -> fragments.addSnapshot(it, snapshot)).setHasSnapshotInSource(true));
+      });
+    });
+    return single(snapshots).isPresent();
   }
 
   void scanStates(TypeFilter types, Job job, Consumer<StagedId.Builder> each) {
-    if (states.isPresent()) {
+    single(states).ifPresent(table -> {
       Counter done = new Counter(job::report, "reading states", 0);
-      states
-          .get()
-          .readAll(
-              types.beginnings(),
-              (id, state) -> {
-                done.count();
-                each.accept(
-                    unlessUnfit(id, it -> fragments.addState(it, state)).setHasStateInSource(true));
-              });
-    }
+      table.readAll(types.beginnings(), (id, state) -> {
+        done.count();
+        each.accept(unlessUnfit(id, it -> fragments.addState(it, state)).setHasStateInSource(true));
+      });
+    });
   }
 
   private static StagedId.Builder unlessUnfit(String id, Consumer<StagedId.Builder> fill) {
@@ -105,31 +98,27 @@ record TableReads(
     }
   }
 
-  /**
-   * Reads one id. Thread-safe.
-   *
-   * @param stored the highest number in the destination; earlier events are not read
-   */
-  void readHistory(StagedId.Builder staged, long stored) {
-    Rows rows = new Rows(staged.getId(), fragments);
-    long first =
-        events
-            .orElseThrow()
-            .readFrom(staged.getId(), stored, (id, event, isDeleted) -> rows.add(event, isDeleted));
-    rows.addTo(staged, first);
+  /** Reads the events of one id from a number on. Thread-safe. */
+  void readHistory(StagedId.Builder staged, long from, PlaceListener places) {
+    String id = staged.getId();
+    EventTable table = events.orElseThrow().reading(id);
+    Rows rows = new Rows(id, fragments, it -> table.place(id, it, places));
+    rows.addTo(staged, table.read(id, from, Long.MAX_VALUE, (_, event, isDeleted) -> rows.add(event, isDeleted)));
   }
 
   /** The rows of one id. A deleted row among others is a gap, as it is in a recovery. */
   private static final class Rows {
     private final String id;
     private final Fragments fragments;
+    private final Consumer<EventRecord> onEvent;
     private final EventPages pages;
     private long highest;
     private @Nullable RefusedIdException unfit;
 
-    private Rows(String id, Fragments fragments) {
+    private Rows(String id, Fragments fragments, Consumer<EventRecord> onEvent) {
       this.id = id;
       this.fragments = fragments;
+      this.onEvent = onEvent;
       this.pages = new EventPages(fragments.spool());
     }
 
@@ -141,6 +130,7 @@ record TableReads(
       try {
         record.getEvent().getTagsList().forEach(tag -> Names.require("tag", tag));
         fragments.addEvent(id, pages, record);
+        onEvent.accept(record);
       } catch (IllegalArgumentException unfitTag) {
         unfit = new RefusedIdException(Job.reasonOf(unfitTag));
       } catch (RefusedIdException e) {
@@ -148,11 +138,11 @@ record TableReads(
       }
     }
 
-    private void addTo(StagedId.Builder staged, long first) {
+    private void addTo(StagedId.Builder staged, Bounds bounds) {
       if (unfit != null) {
         throw unfit;
-      } else if (highest > 0) {
-        Fragments.addHistory(staged, pages, first, highest);
+      } else if (bounds.highest() > 0) {
+        Fragments.addHistory(staged, pages, bounds);
       }
     }
   }

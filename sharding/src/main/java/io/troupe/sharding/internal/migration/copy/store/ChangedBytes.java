@@ -1,16 +1,16 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
+import java.util.function.BiPredicate;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
-import io.troupe.sharding.internal.migration.export.JsonLine;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Iterator;
+import io.troupe.sharding.internal.migration.export.JsonLine;
 import java.util.List;
 
 /**
- * Finds the ids whose events have other bytes in the store than in the source's table. A copy
- * replaces no event, so it can only warn of them. Thread-safe.
+ * Compares the events of an id here and in a source. A copy replaces no event, so it can only warn
+ * of the ids whose events have other bytes. Thread-safe; methods block.
  */
 final class ChangedBytes {
   private final StoreRecords store;
@@ -21,36 +21,27 @@ final class ChangedBytes {
     this.store = store;
   }
 
-  /** Compares the events up to a number that both sides have. Blocks. */
-  void compare(Entity entity, long upTo) {
-    Deque<EventRecord> page = new ArrayDeque<>();
-    if (entity
-        .events(0)
-        .map(EventRecord::getEvent)
-        .takeWhile(theirs -> theirs.getSequenceNr() <= upTo)
-        .anyMatch(theirs -> differs(entity.id(), theirs, page))) {
-      note(entity.id());
+  /** Returns whether both sides have the same numbers after one and up to another, and events that fit. */
+  boolean match(Entity entity, long after, long upTo, BiPredicate<Event, Event> fit) {
+    Iterator<EventRecord> theirs = entity.events(after).takeWhile(it -> Entity.numberOf(it) <= upTo).iterator();
+    for (long read = after; read < upTo; ) {
+      List<EventRecord> page = store.events(entity.id(), read + 1, upTo);
+      for (EventRecord ours : page) {
+        Event other = theirs.hasNext() ? theirs.next().getEvent() : Event.getDefaultInstance();
+        if (other.getSequenceNr() != Entity.numberOf(ours) || !fit.test(ours.getEvent(), other)) {
+          return false;
+        }
+      }
+      read = page.isEmpty() ? upTo : Entity.numberOf(page.getLast());
     }
+    return !theirs.hasNext();
   }
 
-  /**
-   * @param page the store's events that an earlier call has read ahead
-   */
-  private boolean differs(String id, Event theirs, Deque<EventRecord> page) {
-    long number = theirs.getSequenceNr();
-    while (!page.isEmpty() && Entity.numberOf(page.element()) < number) {
-      page.remove();
-    }
-    if (page.isEmpty()) {
-      page.addAll(store.events(id, number, Long.MAX_VALUE));
-    }
-    Event ours = page.isEmpty() ? theirs : page.element().getEvent();
-    return ours.getSequenceNr() == number
-        && !(ours.getEvent().equals(theirs.getEvent())
-            && ours.getMetadata().equals(theirs.getMetadata()));
+  static boolean haveSameBytes(Event one, Event other) {
+    return one.getEvent().equals(other.getEvent()) && one.getMetadata().equals(other.getMetadata());
   }
 
-  private synchronized void note(String id) {
+  synchronized void note(String id) {
     if (ids++ == 0 || id.compareTo(leastId) < 0) {
       leastId = id;
     }

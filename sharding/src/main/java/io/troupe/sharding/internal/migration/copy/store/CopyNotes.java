@@ -1,5 +1,10 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
+import io.troupe.sharding.internal.migration.tables.OffsetTable;
+import org.apache.pekko.persistence.query.Sequence;
+import io.troupe.sharding.internal.migration.tables.SliceOffsetTable;
+import io.troupe.sharding.internal.proto.store.Slices;
+
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.base.OwnStates;
@@ -29,14 +34,11 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.TimestampOffset;
 
 /**
- * The store's notes of the copies from or to one journal: up to where its events are copied, and
- * where each of its tags ends. See {@link CopiedOffsets}. Not thread-safe.
+ * The store's notes of the copies from or to one journal: where each of its tags ends. See {@link CopiedOffsets}. Not thread-safe.
  */
 public final class CopyNotes {
   public static final int MAX_TAGS = 10_000;
 
-  /** A choice of types whose notes were dropped is read whole by its next copy. */
-  private static final int MAX_CHOICES = 16;
 
   private final StoreRecords store;
   private final String journal;
@@ -44,15 +46,12 @@ public final class CopyNotes {
   private final CopiedJournal before;
   private final TypeFilter types;
 
-  /** The progress of earlier copies of the same types. */
-  private final CopiedChoice earlier;
 
   private final SharedTags shared;
   private final SliceEnds slices = new SliceEnds();
-  private final Map<String, OtherOffset> completeTo = new HashMap<>();
   private final Map<String, Offset> ends = new HashMap<>();
   private boolean hasTooManyTags;
-  private boolean forgetsProgress;
+  private boolean startsOver;
 
   public CopyNotes(StoreRecords store, String journal, TypeFilter types) {
     this.store = store;
@@ -63,13 +62,6 @@ public final class CopyNotes {
             .getJournalsOrDefault(journal, CopiedJournal.getDefaultInstance());
     this.types = types;
     this.shared = new SharedTags(types);
-    this.earlier =
-        types.isAll()
-            ? CopiedChoice.newBuilder()
-                .putAllCompleteTo(before.getCompleteToMap())
-                .setHasUntaggedEvents(before.getHasUntaggedEvents())
-                .build()
-            : before.getChoicesOrDefault(types.key(), CopiedChoice.getDefaultInstance());
   }
 
   /** Returns whether this copy or an earlier one, from any source, has chosen types. */
@@ -79,39 +71,12 @@ public final class CopyNotes {
             .anyMatch(notes -> notes.getChoicesCount() > 0);
   }
 
-  /** Returns why a scan of these feeds would not find all that is new. */
-  public Optional<String> whyChangesAreUnknown(List<String> feeds) {
-    if (feeds.isEmpty() || earlier.getHasUntaggedEvents()) {
-      return Optional.of(
-          "only a query by tag tells what is new, and some events have no named tag");
-    }
-    return earlier.getCompleteToMap().keySet().containsAll(feeds)
-        ? Optional.empty()
-        : Optional.of(
-            "no earlier copy %sfrom this journal has ended without refusals"
-                .formatted(types.isAll() ? "" : "of just these types "));
-  }
 
-  /** Returns a warning for each tag that earlier copies were not told. */
-  public List<String> newTagsAmong(List<String> feeds) {
-    return feeds.stream()
-        .filter(tag -> !tag.isEmpty() && !earlier.containsCompleteTo(tag))
-        .filter(tag -> earlier.getCompleteToCount() > 0 || earlier.getHasUntaggedEvents())
-        .map(tag -> "events of earlier copies do not get the tag " + JsonLine.shown(tag))
-        .toList();
-  }
 
-  public Offset completeTo(String feed) {
-    return CopiedOffsets.decode(earlier.getCompleteToOrThrow(feed));
-  }
 
-  public void noteCompleteTo(String feed, Offset offset) {
-    completeTo.put(feed, CopiedOffsets.encode(offset));
-  }
 
   /**
-   * Notes an event of any type, which is the latest of its tag so far. If its type is chosen, the
-   * copy must not end without that event.
+   * Notes an event of any type. Events whose offsets are no numbers must come in their order.
    */
   public void noteEvent(String id, long number, String tag, Offset offset) {
     shared.add(id, tag);
@@ -122,46 +87,63 @@ public final class CopyNotes {
     } else if (ends.size() == MAX_TAGS && !ends.containsKey(tag)) {
       hasTooManyTags = true;
     } else if (!tag.isEmpty()) {
-      ends.put(tag, offset);
+      ends.merge(tag, offset, (old, next) -> old instanceof Sequence a && next instanceof Sequence b && a.value() > b.value() ? old : next);
     }
   }
 
-  /**
-   * Refuses a copy into the store if another type has a tag of the chosen types, there or here.
-   * Returns warnings.
-   *
-   * @param isWhole whether all events of the source were noted, and not only the new ones
-   */
-  public List<String> requireNoSharedTag(boolean isWhole) {
-    if (types.isAll()) {
-      return List.of();
-    } else if (!isWhole) {
-      shared.load(earlier);
-    }
-    for (String tag : ends.keySet()) {
+
+
+  /** Refuses a copy if another type has a tag of the chosen types, there or here. Returns warnings. */
+  public List<String> requireNoSharedTag() {
+    for (String tag : types.isAll() ? Set.<String>of() : ends.keySet()) {
       long checkedTo = before.getTagsOrDefault(tag, CopiedTag.getDefaultInstance()).getHere();
-      store.listTagged(tag, checkedTo, id -> shared.add(id, tag));
+      store.anyEvent(StoreRecords.tagged(tag), checkedTo, Long.MAX_VALUE, event -> {
+        shared.add(event.getPersistenceId(), tag);
+        return false;
+      });
     }
     return shared.requireNone();
   }
 
-  /**
-   * Notes an event that a projection by slices has not handled, although it has handled later ones.
-   */
-  public void noteSkipped(String projection, String id, long reachedMicros) {
-    if (types.includes(id)) {
-      slices.addSkipped(projection, id, reachedMicros);
+  /** Notes the events that projections by slices have not handled, although they have later ones. */
+  public void noteSkipped(SliceOffsetTable offsets) {
+    for (OffsetTable.Worker worker : offsets.workers()) {
+      for (Slices feed : SliceOffsetTable.feedsOf(worker, offsets.typesOf(worker.projection()))) {
+        offsets.listUnhandled(worker.projection(), feed, MAX_TAGS, (id, isSkipped, reached) -> {
+          if (isSkipped && types.includes(id)) {
+            slices.addSkipped(worker.projection(), id, reached);
+          }
+        });
+      }
     }
   }
 
   /** Returns the tags of the events that earlier copies have brought. */
   public Set<String> earlierTags() {
-    return before.getTagsMap().keySet();
+    return startsOver ? Set.of() : before.getTagsMap().keySet();
   }
 
-  /** Makes the next copy read all ids, as old rows of the source are going to be changed. */
-  public void forgetProgress() {
-    forgetsProgress = true;
+
+  /** Has {@link #save} drop what earlier copies have noted. */
+  public void startOver() {
+    startsOver = true;
+  }
+
+  /**
+   * Has all ends mean the present end of the store, and returns that.
+   *
+   * @param reached the offsets of some tags after which a query gets nothing more from the journal
+   */
+  public long endAllNow(Map<String, Long> reached, NodeRun run) {
+    long here = store.passAll();
+    CopiedJournal.Builder now = before.toBuilder();
+    before.getTagsMap().forEach((tag, end) -> {
+      OtherOffset there = reached.containsKey(tag) ? CopiedOffsets.encode(Offset.sequence(reached.get(tag))) : end.getThere();
+      now.putTags(tag, CopiedTag.newBuilder().setThere(there).setHere(here).build());
+    });
+    before.getSlicesMap().forEach((type, end) -> now.putSlices(type, end.toBuilder().setHere(here).build()));
+    write(now.build(), run);
+    return here;
   }
 
   public void forgetEvents() {
@@ -173,9 +155,11 @@ public final class CopyNotes {
    *
    * @param copied the result of a copy into the store; empty for a copy out of it
    */
-  public List<String> save(Optional<Copied> copied, boolean hasUntaggedEvents, NodeRun run) {
-    CopiedJournal.Builder now = before.toBuilder();
-    copied.ifPresent(it -> noteProgress(now, it.refused().isEmpty(), hasUntaggedEvents));
+  public List<String> save(Optional<Copied> copied, NodeRun run) {
+    CopiedJournal.Builder now = startsOver ? CopiedJournal.newBuilder() : before.toBuilder();
+    if (copied.isPresent() && !types.isAll() && now.getChoicesCount() == 0) {
+      now.putChoices(types.key(), CopiedChoice.getDefaultInstance());
+    }
     boolean hasNewEvents = copied.filter(it -> it.events() > 0).isPresent();
     if (hasNewEvents) {
       now.clearWritten();
@@ -185,18 +169,14 @@ public final class CopyNotes {
       ends.forEach((tag, offset) -> written.putEnds(tag, CopiedOffsets.encode(offset)));
       now.setWritten(written);
     }
-    long here = ends.isEmpty() && slices.isEmpty() ? 0 : store.passAll();
+    long here = store.isMirror() || (ends.isEmpty() && slices.isEmpty()) ? 0 : store.passAll();
     ends.forEach(
         (tag, offset) -> noteEnd(now, tag, CopiedOffsets.encode(offset), here, hasNewEvents));
     List<String> warnings = new ArrayList<>();
     copied.ifPresent(it -> warnings.addAll(slices.save(now, here, hasNewEvents)));
     copied.ifPresent(
         it -> warnings.addAll(slices.saveSkipped(now, type -> types.includes(type + "|"))));
-    if (!now.build().equals(before)) {
-      write(
-          CopiedOffsets.journalsIn(stored).toBuilder().putJournals(journal, now.build()).build(),
-          run);
-    }
+    write(now.build(), run);
     if (hasTooManyTags) {
       warnings.add(
           "the offsets of only %d tags are kept: projections of the others begin again"
@@ -213,27 +193,6 @@ public final class CopyNotes {
             .collect(Collectors.toMap(Map.Entry::getKey, tag -> tag.getValue().getThere()));
   }
 
-  private void noteProgress(
-      CopiedJournal.Builder now, boolean isComplete, boolean hasUntaggedEvents) {
-    CopiedChoice.Builder choice =
-        earlier.toBuilder()
-            .setHasUntaggedEvents(earlier.getHasUntaggedEvents() || hasUntaggedEvents)
-            .putAllCompleteTo(isComplete ? completeTo : Map.of());
-    if (forgetsProgress) {
-      choice.clearCompleteTo();
-    }
-    if (types.isAll()) {
-      now.setHasUntaggedEvents(choice.getHasUntaggedEvents())
-          .clearCompleteTo()
-          .putAllCompleteTo(choice.getCompleteToMap());
-      return;
-    }
-    if (now.getChoicesCount() >= MAX_CHOICES && !now.containsChoices(types.key())) {
-      now.clearChoices();
-    }
-    shared.save(choice);
-    now.putChoices(types.key(), choice.build());
-  }
 
   /**
    * A copy that brings nothing new leaves the offset here as it is, because entities may have
@@ -258,7 +217,11 @@ public final class CopyNotes {
     return one.hasSequence() ? one.getSequence() > other.getSequence() : !one.equals(other);
   }
 
-  private void write(CopiedJournals all, NodeRun run) {
+  private void write(CopiedJournal now, NodeRun run) {
+    if (now.equals(before)) {
+      return;
+    }
+    CopiedJournals all = CopiedOffsets.journalsIn(stored).toBuilder().putJournals(journal, now).build();
     ChangeState.Builder change =
         ChangeState.newBuilder()
             .setPersistenceId(CopiedOffsets.ID)

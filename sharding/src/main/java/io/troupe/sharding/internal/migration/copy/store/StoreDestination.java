@@ -1,5 +1,15 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
+import io.troupe.mover.Histories.Written;
+
+import io.troupe.sharding.internal.proto.store.CopiedEvents;
+import io.troupe.sharding.internal.proto.store.Erase;
+import io.troupe.sharding.internal.migration.copy.core.ErasedIdException;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+import java.util.Set;
+
 import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.EntityStops;
@@ -8,7 +18,6 @@ import io.troupe.sharding.internal.migration.copy.core.Destination;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
@@ -39,6 +48,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
  *
  * <p>It deletes or replaces only with evidence that nothing of this store's own is lost: either the
  * source has the last event that the id has here, or all events here came from that source.
+ * A {@linkplain StoreRecords#isMirror mirror} has nothing of its own.
  */
 public final class StoreDestination implements Destination {
   private final NodeRun run;
@@ -68,9 +78,8 @@ public final class StoreDestination implements Destination {
     this.erased = erased;
     this.run = run;
     EntityStops stops = BackupModule.stopsOf(Adapter.toTyped(system));
-    this.store =
-        new StoreRecords(
-            records.shards(), records.leavesOutErased(), ids -> Blocking.await(stops.stop(ids)));
+    this.store = records.isMirror() ? records :
+        new StoreRecords(records.shards(), records.leavesOutErased(), ids -> Blocking.await(stops.stop(ids)), 0);
     this.objects = new StoredObjects(system);
     this.states = new StoreStates(store, objects, stateStore);
     this.remembered = new RememberedEntities(store, objects);
@@ -104,7 +113,12 @@ public final class StoreDestination implements Destination {
         staged.hasHistory() || staged.getSnapshotsCount() > 0 || staged.getIsJournalRead();
     Done here =
         asks && !staged.getIsNew() ? store.describe(entity.id()) : Done.getDefaultInstance();
-    if (staged.getIsJournalRead()
+    if (entity.history().getSkippedTo() > 0 && !store.shards().of(entity.id()).supports(Feature.MIGRATION_FENCE)) {
+      throw new RefusedIdException(Job.reasonOf(Refusal.belowLevel8("its number beyond its last event")));
+    } else if (store.isMirror()) {
+      remembered.noteBefore(entity);
+      return staged.getIsJournalRead() && !isPrefixOf(entity, here) ? remove(entity) : stored(entity, here);
+    } else if (staged.getIsJournalRead()
         && !staged.getIsSnapshotStoreRead()
         && entity.history().getDeletedTo() > here.getNewest()) {
       throw new RefusedIdException("its first events were deleted: name the snapshot store, too");
@@ -112,8 +126,9 @@ public final class StoreDestination implements Destination {
     if (here.getNewest() > 0 && staged.hasHistory()) {
       checkEvents(entity, here);
       requireKeepsMend(entity, here);
-      if (comparesBytes) {
-        changed.compare(entity, here.getNewest());
+      long after = Math.max(firstStaged(entity) - 1, here.getDeletedTo());
+      if (comparesBytes && !changed.match(entity, after, here.getNewest(), ChangedBytes::haveSameBytes)) {
+        changed.note(entity.id());
       }
     } else if (here.getNewest() > 0) {
       checkWithoutEvents(entity, here);
@@ -123,7 +138,44 @@ public final class StoreDestination implements Destination {
     }
     states.check(entity);
     remembered.noteBefore(entity);
+    return stored(entity, here);
+  }
+
+  private static long stored(Entity entity, Done here) {
+    entity.staged().setStoredSkippedTo(here.getSkippedTo());
     return here.getNewest();
+  }
+
+  private static long firstStaged(Entity entity) {
+    return Math.max(entity.staged().getReadFrom(), entity.history().getDeletedTo() + 1);
+  }
+
+  /** Returns whether new events and deletions make the id's history here that of the source. */
+  private boolean isPrefixOf(Entity entity, Done here) {
+    return here.getNewest() <= entity.history().getHighest()
+        && here.getDeletedTo() <= entity.history().getDeletedTo()
+        && (entity.staged().hasHistory() || here.getSkippedTo() == 0)
+        && changed.match(entity, firstStaged(entity) - 1, here.getNewest(), this::areSame);
+  }
+
+  /** A plugin may give an event another time, and a serializer other bytes, at each reading. */
+  private boolean areSame(Event ours, Event theirs) {
+    return ours.getManifest().equals(theirs.getManifest())
+        && Set.copyOf(ours.getTagsList()).equals(Set.copyOf(theirs.getTagsList()))
+        && (comparesBytes
+            ? ChangedBytes.haveSameBytes(ours, theirs) && ours.getTimestamp() == theirs.getTimestamp()
+            : objects.areSameSerialized(ours.getEvent(), theirs.getEvent())
+                && objects.areSameSerialized(ours.getMetadata(), theirs.getMetadata()));
+  }
+
+  /** Removes a history. If only a part of the new one is staged, the id is left to the next round. */
+  private long remove(Entity entity) {
+    Erase.Builder erase = Erase.newBuilder().setPersistenceId(entity.id()).setIsOfCopy(true);
+    store.change(entity.id(), Command.newBuilder().setErase(erase));
+    if (entity.staged().hasHistory() && firstStaged(entity) > entity.history().getDeletedTo() + 1) {
+      throw new ErasedIdException();
+    }
+    return 0;
   }
 
   /** That a source is silent about an id is no evidence that the id should go. */
@@ -256,10 +308,12 @@ public final class StoreDestination implements Destination {
     String id = entity.id();
     History history = entity.history();
     StagedId.Builder staged = entity.staged();
-    if (KeptEvents.goneTo(history) == history.getHighest()
-        && staged.getStored() < history.getHighest()) {
-      StoreAppender.write(
-          store, source, StoreAppender.begin(id, history.getHighest(), history).build());
+    CopiedEvents.Builder end = StoreAppender.begin(id, history.getHighest(), history);
+    if (staged.hasHistory() && staged.getStored() <= history.getHighest() && staged.getStoredSkippedTo() != history.getSkippedTo()) {
+      end.setSkippedTo(history.getSkippedTo());
+    }
+    if (end.hasSkippedTo() || (end.getFollowsDeleted() && staged.getStored() < history.getHighest())) {
+      StoreAppender.write(store, source, end.build());
     }
     remembered.write(entity);
     if (staged.getIsSnapshotStoreRead()) {
@@ -273,7 +327,7 @@ public final class StoreDestination implements Destination {
     // The events that a file has for projections were written as all others.
     boolean hasKept = history.hasKeptAfter() && staged.getStored() <= history.getHighest();
     if (hasKept
-        || (staged.getIsSnapshotStoreRead()
+        || ((staged.getIsSnapshotStoreRead() || store.isMirror())
             && staged.getStored() > 0
             && history.getDeletedTo() > 0)) {
       deleteEvents(id, history.getDeletedTo());
@@ -283,7 +337,7 @@ public final class StoreDestination implements Destination {
 
   private void deleteEvents(String id, long to) {
     if (store.describe(id).getDeletedTo() < to) {
-      boolean keeps = store.shards().of(id).supports(Feature.RETENTION_FOR_PROJECTIONS);
+      boolean keeps = !store.isMirror() && store.shards().of(id).supports(Feature.RETENTION_FOR_PROJECTIONS);
       DeleteEvents.Builder delete =
           DeleteEvents.newBuilder().setPersistenceId(id).setTo(to).setKeepsForProjections(keeps);
       store.change(id, Command.newBuilder().setDeleteEvents(delete));
@@ -294,7 +348,7 @@ public final class StoreDestination implements Destination {
   private void replaceSnapshots(Entity entity, Written written) {
     String id = entity.id();
     Optional<Snapshot> theirs = entity.snapshots().findFirst();
-    if (theirs.isEmpty() && entity.staged().getStored() == 0) {
+    if (theirs.isEmpty() && (store.isMirror() ? entity.staged().getIsNew() : entity.staged().getStored() == 0)) {
       return;
     }
     Optional<Snapshot> ours = store.snapshotFrom(id, 0);

@@ -1,12 +1,14 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
+import java.util.function.Predicate;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.base.OwnStates;
 import io.troupe.sharding.internal.migration.copy.core.ErasedIdException;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
@@ -46,15 +48,20 @@ import troupe.shaded.protobuf.Parser;
  *
  * @param leavesOutErased whether the shards refuse its writes for an erased id (I112)
  * @param onChanged takes the ids that an entity would now recover with another state
+ * @param worker unless 0, the number of the seal with which a migration's worker has begun (I93)
  */
-public record StoreRecords(
-    Shards shards, boolean leavesOutErased, Consumer<List<String>> onChanged) {
+public record StoreRecords(Shards shards, boolean leavesOutErased, Consumer<List<String>> onChanged, long worker) {
   public StoreRecords(Shards shards, boolean leavesOutErased) {
-    this(shards, leavesOutErased, _ -> {});
+    this(shards, leavesOutErased, _ -> {}, 0);
   }
 
   public StoreRecords(Shards shards) {
     this(shards, /* leavesOutErased= */ false);
+  }
+
+  /** Returns whether the store is closed, and only mirrors a database, which may replace anything. */
+  public boolean isMirror() {
+    return worker != 0;
   }
 
   public Pace pace() {
@@ -114,12 +121,12 @@ public record StoreRecords(
 
   /** Lists the ids that have or had events. */
   public void listEvents(Consumer<String> each) {
-    eventIds().forEach(each);
+eventIds().forEach(each);
   }
 
   /** Lists the ids of the states that are not deleted. */
   public void listStates(Consumer<String> each) {
-    stateIds().forEach(each);
+stateIds().forEach(each);
   }
 
   /** Returns whether either list has an id. */
@@ -128,17 +135,17 @@ public record StoreRecords(
   }
 
   private Stream<String> eventIds() {
-    return list(last -> Query.newBuilder().setIds(ReadIds.newBuilder().setAfter(last.getNumber())))
-        .map(Item::getPersistenceId);
+    return list(last -> Query.newBuilder().setIds(ReadIds.newBuilder().setAfter(last.getNumber()))).map(Item::getPersistenceId);
   }
 
   private Stream<String> stateIds() {
-    return list(last ->
-            Query.newBuilder()
-                .setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')))
+    return list(last -> Query.newBuilder().setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')))
         .filter(item -> item.getNumber() > 0 && !OwnStates.include(item.getPersistenceId()))
         .map(Item::getPersistenceId);
   }
+
+
+
 
   /** Reads one shard after the other, a page at a time. */
   private Stream<Item> list(Function<Item, Query.Builder> after) {
@@ -171,53 +178,30 @@ public record StoreRecords(
     return all.get(passed.indexOf(Collections.max(passed)));
   }
 
-  /** Passes on the id of each event with a tag after an offset. */
-  void listTagged(String tag, long after, Consumer<String> each) {
-    LongFunction<Query.Builder> from =
-        offset ->
-            Query.newBuilder()
-                .setByOffset(
-                    ReadByOffset.newBuilder().setTag(tag).setAfter(offset).setTo(Long.MAX_VALUE));
-    List<Shard> all = shards.all();
-    List<Boolean> areEmpty =
-        Blocking.await(
-            Stages.all(
-                all.stream()
-                    .map(shard ->
-                        shard
-                            .read(from.apply(after).build())
-                            .thenApply(page -> page.getIsEnd() && page.getItemsCount() == 0))));
-    for (int shard = 0; shard < all.size(); shard++) {
-      Page page = Page.newBuilder().setCompleteTo(after).setIsEnd(areEmpty.get(shard)).build();
-      while (!page.getIsEnd()) {
-        page = read(all.get(shard), from.apply(page.getCompleteTo()));
-        page.getItemsList().forEach(item -> each.accept(item.getPersistenceId()));
-      }
-    }
-  }
+
 
   /**
-   * Returns whether an event with a tag lies between two offsets, of which the second is inclusive.
+   * Returns whether an event of a tag or of slices fits a condition, which may get any number of
+   * events. The first offset is exclusive, and the second inclusive.
    */
-  public boolean hasTagged(String tag, long after, long to) {
-    LongFunction<Query.Builder> from =
-        offset ->
-            Query.newBuilder()
-                .setByOffset(ReadByOffset.newBuilder().setTag(tag).setAfter(offset).setTo(to));
+  public boolean anyEvent(ReadByOffset feed, long after, long to, Predicate<Item> fits) {
+    LongFunction<Query.Builder> from = offset -> Query.newBuilder().setByOffset(feed.toBuilder().setAfter(offset).setTo(to));
     List<Shard> all = shards.all();
-    List<Page> first =
-        Blocking.await(
-            Stages.all(all.stream().map(shard -> shard.read(from.apply(after).build()))));
+    List<Page> first = Blocking.await(Stages.all(all.stream().map(shard -> shard.read(from.apply(after).build()))));
     for (int shard = 0; shard < all.size(); shard++) {
-      Page page = first.get(shard);
-      while (page.getItemsCount() == 0 && !page.getIsEnd()) {
-        page = read(all.get(shard), from.apply(page.getCompleteTo()));
-      }
-      if (page.getItemsCount() > 0) {
-        return true;
+      for (Page page = first.get(shard); ; page = read(all.get(shard), from.apply(page.getCompleteTo()))) {
+        if (page.getItemsList().stream().anyMatch(fits)) {
+          return true;
+        } else if (page.getIsEnd()) {
+          break;
+        }
       }
     }
     return false;
+  }
+
+  public static ReadByOffset tagged(String tag) {
+    return ReadByOffset.newBuilder().setTag(tag).build();
   }
 
   /** Returns an offset that no stored event exceeds, and that all later ones do. */
@@ -244,7 +228,7 @@ public record StoreRecords(
   /** Sends a command to the shard of an id. It may name further ids of that shard. */
   public Reply tryWrite(String id, Command.Builder command) {
     Shard shard = shards.of(id);
-    command.setUnlessErased(
+    command.setWorker(worker).setUnlessErased(
         leavesOutErased && !OwnStates.include(id) && shard.supports(Feature.UNLESS_ERASED));
     return Blocking.await(shard.write(command.build()));
   }

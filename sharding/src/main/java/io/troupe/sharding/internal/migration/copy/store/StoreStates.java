@@ -1,7 +1,8 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import io.troupe.sharding.internal.migration.copy.core.Entity;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -46,7 +47,7 @@ record StoreStates(StoreRecords store, StoredObjects objects, String source) {
     }
     boolean isCopied =
         entity.staged().getIsStateStoreRead()
-            && (ours.getChange() | SPARE_BIT) == (hash(id, ours) | SPARE_BIT);
+            && (store.isMirror() || (ours.getChange() | SPARE_BIT) == (hash(id, ours) | SPARE_BIT));
     if (theirs.isEmpty()) {
       StateRecord deleted =
           ours.toBuilder().clearState().setRevision(ours.getRevision() + 1).build();

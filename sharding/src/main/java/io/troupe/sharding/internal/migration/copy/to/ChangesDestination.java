@@ -1,10 +1,13 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
+import io.troupe.mover.Histories.Written;
+
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import io.troupe.sharding.internal.migration.copy.core.Destination;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.core.Staging;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
@@ -18,22 +21,15 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Other plugins that have the store as it was at an earlier cut, as the destination of the changes
- * since then. It remembers the events that it writes, to tell them from those of other writers.
- * Durable states are only checked here, and written by {@link AnnouncedStates}.
+ * since then.
  */
 public final class ChangesDestination implements Destination {
-  private static final int MAX_REMEMBERED = 100_000;
 
-  /** Both bounds are inclusive. */
-  private record Numbers(long first, long last) {}
 
   private final PluginDestination plugins;
   private final StoreRecords store;
   private final long cutoverMillis;
-  private final Map<String, Numbers> events = new ConcurrentHashMap<>();
 
-  /** Whether this object has made, and remembers, all writes since {@link #forgetWrites}. */
-  private volatile boolean knowsAllWrites;
 
   /**
    * @param cutoverMillis since when the plugins get their snapshots from the store
@@ -97,21 +93,11 @@ public final class ChangesDestination implements Destination {
       throw new RefusedIdException("the database lacks its events up to number " + before);
     } else if (stored > Math.max(before, history.getDeletedTo())
         && entity.event(stored).filter(event -> journal.has(entity.id(), event)).isEmpty()) {
-      throw new RefusedIdException(ofOtherWriter(stored));
-    }
-    if (stored < history.getHighest()) {
-      remember(entity.id(), new Numbers(stored + 1, history.getHighest()));
+      throw new RefusedIdException("another writer has stored its event " + stored + " in the database");
     }
     return stored;
   }
 
-  private void remember(String id, Numbers numbers) {
-    if (events.size() < MAX_REMEMBERED) {
-      events.put(id, numbers);
-    } else {
-      knowsAllWrites = false;
-    }
-  }
 
   @Override
   public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
@@ -134,6 +120,7 @@ public final class ChangesDestination implements Destination {
           }
           return true;
         });
+    plugins.saveState(entity, written);
   }
 
   /** Older snapshots from before the cutover stay, as the store has only had the newest of them. */
@@ -146,45 +133,9 @@ public final class ChangesDestination implements Destination {
     }
   }
 
-  /** Refuses the id of an event that is new in the journal, unless the event is the store's. */
-  public void requireOwnEvent(String id, long number) {
-    Numbers written = events.get(id);
-    if (written != null && written.first() <= number && number <= written.last()) {
-      return;
-    }
-    Targets.Journal journal = plugins.journal().orElseThrow();
-    // The node that copied before this one may still have written, so the rows decide.
-    if (store.events(id, number, number).stream().noneMatch(event -> journal.has(id, event))
-        && (knowsAllWrites || number > store.describe(id).getDeletedTo())) {
-      throw new RefusedIdException(ofOtherWriter(number));
-    }
-  }
 
-  /** Returns whether the plugins have a durable state of an id. */
-  public boolean hasState(String id) {
-    return plugins.states().filter(states -> states.has(id)).isPresent();
-  }
 
-  /** Returns whether the journal has a later event of an id than the store. */
-  public boolean hasEventsBeyondStore(String id) {
-    return plugins
-        .journal()
-        .filter(journal -> journal.highest(id) > store.describe(id).getNewest())
-        .isPresent();
-  }
 
-  /** Call it when all new events are checked, and before the next changes are written. */
-  public void forgetWrites() {
-    events.clear();
-    knowsAllWrites = true;
-  }
 
-  /** Call it before rows are written in another way. */
-  public void expectOtherWrites() {
-    knowsAllWrites = false;
-  }
 
-  private static String ofOtherWriter(long number) {
-    return "another writer has stored its event %d in the database".formatted(number);
-  }
 }

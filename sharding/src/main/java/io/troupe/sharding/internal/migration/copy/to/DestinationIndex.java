@@ -1,5 +1,9 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
+import io.troupe.sharding.internal.migration.tables.DatabaseFailure;
+import io.troupe.sharding.internal.migration.tables.EventTable;
+import io.troupe.sharding.internal.migration.tables.Tables;
+
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.migration.copy.core.Counter;
@@ -37,12 +41,14 @@ public final class DestinationIndex {
 
   private final ActorSystem system;
   private final CopySource plugins;
+  private final Tables tables;
   private final TypeFilter types;
   private final SharedTags ofEvents;
   private final SharedTags ofStates;
   private final Set<String> tags = new HashSet<>();
 
-  public DestinationIndex(ActorSystem system, CopySource plugins) {
+  public DestinationIndex(ActorSystem system, CopySource plugins, Tables tables) {
+    this.tables = tables;
     this.system = system;
     this.plugins = plugins;
     this.types = new TypeFilter(plugins);
@@ -64,15 +70,16 @@ public final class DestinationIndex {
 
   /** Lists the ids there, among which may be some that were erased here. */
   public void listInto(StagedIds ids) {
-    try (SourceIndex index = SourceIndex.of(system, plugins)) {
+    try {
+ SourceIndex index = SourceIndex.of(system, plugins, tables);
       index.listEvents((id, highest) ->
           addIfChosen(ids, StagedId.newBuilder().setId(id).setHasEventsInDestination(true)));
       index.listStates((id, tag, timestamp) -> {
         ofStates.add(id, tag);
         addIfChosen(ids, StagedId.newBuilder().setId(id).setHasStateInDestination(true));
       });
-    } catch (CancellationException stopping) {
-      throw stopping;
+    } catch (CancellationException | DatabaseFailure ofCopy) {
+      throw ofCopy;
     } catch (RuntimeException failure) {
       LOG.warn(
           "The copy cannot list the ids in its destination, so it does not find those that were"
@@ -93,22 +100,11 @@ public final class DestinationIndex {
    */
   public List<String> requireNoSharedTag(Job job) {
     if (!types.isAll() && !tags.isEmpty()) {
-      Counter scanned = new Counter(job::report, "reading tags", 0);
-      try (SourceIndex index = SourceIndex.of(system, plugins.withTags(tags))) {
-        index.scanAll(
-            beginningsOf(index.feeds()),
-            (id, number, tag, offset) -> {
-              scanned.count();
-              ofEvents.add(id, tag);
-            });
-      }
+      scan(job, (id, _, tag, _) -> ofEvents.add(id, tag));
     }
     return Stream.concat(ofEvents.requireNone().stream(), ofStates.requireNone().stream()).toList();
   }
 
-  private static Map<String, Offset> beginningsOf(List<String> feeds) {
-    return feeds.stream().collect(Collectors.toMap(feed -> feed, feed -> Offset.noOffset()));
-  }
 
   /** Notes the offsets from which projections go on there, and returns warnings. */
   public List<String> noteOffsets(StoreRecords store, NodeRun run, Job job) {
@@ -117,25 +113,16 @@ public final class DestinationIndex {
     }
     CopyNotes notes = new CopyNotes(store, plugins.journal().get(), types);
     List<String> warnings = new ArrayList<>(tags.isEmpty() ? List.of() : scan(notes, job));
-    warnings.addAll(notes.save(Optional.empty(), /* hasUntaggedEvents= */ false, run));
+    warnings.addAll(notes.save(Optional.empty(), run));
     return List.copyOf(warnings);
   }
 
   /** Notes no end unless the scan is complete, and returns warnings. */
   private List<String> scan(CopyNotes notes, Job job) {
-    Counter scanned = new Counter(job::report, "reading offsets", 0);
-    try (SourceIndex index = SourceIndex.of(system, plugins.withTags(tags))) {
-      List<String> feeds = index.feeds();
-      if (feeds.isEmpty()) {
-        return List.of(
-            "no read journal of the destination has a query by tag, so projections get no offsets");
+    try {
+      if (!scan(job, notes::noteEvent)) {
+        return List.of("no read journal of the destination has a query by tag, so projections get no offsets");
       }
-      index.scanAll(
-          beginningsOf(feeds),
-          (id, number, tag, offset) -> {
-            scanned.count();
-            notes.noteEvent(id, number, tag, offset);
-          });
     } catch (CancellationException stopping) {
       throw stopping;
     } catch (RuntimeException failure) {
@@ -143,5 +130,14 @@ public final class DestinationIndex {
       return List.of("the offsets for projections cannot be read: " + Job.reasonOf(failure));
     }
     return List.of();
+  }
+
+
+  private boolean scan(Job job, EventTable.PlaceListener each) {
+    Counter scanned = new Counter(job::report, "reading tags", 0);
+    return SourceIndex.of(system, plugins.withTags(tags), tables).scan(0, (id, number, tag, offset) -> {
+      scanned.count();
+      each.found(id, number, tag, offset);
+    });
   }
 }

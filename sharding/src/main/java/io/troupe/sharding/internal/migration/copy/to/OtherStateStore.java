@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.node.job.Blocking;

@@ -1,5 +1,13 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
+import io.troupe.mover.Histories.Written;
+
+import io.troupe.sharding.internal.migration.tables.EventTable;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+import io.troupe.sharding.internal.shard.machine.records.Snapshots;
+import io.troupe.sharding.internal.shard.machine.records.States;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
+
 import static java.util.Objects.requireNonNull;
 
 import io.troupe.sharding.CopySource;
@@ -9,13 +17,11 @@ import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.PluginCalls;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.migration.tables.Collation;
 import io.troupe.sharding.internal.migration.tables.Collations;
-import io.troupe.sharding.internal.migration.tables.JdbcEventTable;
 import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
@@ -36,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class PluginDestination implements Destination, AutoCloseable {
   private final StoreRecords store;
   private final Collations collations;
+  private final boolean isOnlyWriter;
   private final PluginCalls calls = new PluginCalls();
   private final Targets.@Nullable Journal journal;
   private final Targets.@Nullable Snapshots snapshots;
@@ -46,8 +53,8 @@ public final class PluginDestination implements Destination, AutoCloseable {
   /**
    * Starts the plugins whose tables cannot be written.
    *
-   * @param comparesWriters whether an event of another writer is another event. Two clusters that
-   *     run one entity may well write equal bytes
+   * @param isOnlyWriter whether the plugins must have nothing that the store lacks. An event of
+   *     another writer is then another event, as two clusters may well write equal bytes
    * @throws IllegalArgumentException if an id is wrong
    */
   public PluginDestination(
@@ -55,18 +62,19 @@ public final class PluginDestination implements Destination, AutoCloseable {
       CopySource plugins,
       Tables tables,
       StoreRecords store,
-      boolean comparesWriters) {
+      boolean isOnlyWriter) {
     if (plugins.journal().or(plugins::snapshotStore).or(plugins::stateStore).isEmpty()) {
       throw new IllegalArgumentException("name a journal, a snapshot store or a state store");
     }
-    OtherPlugins.check(system, plugins);
+    OtherPlugins.check(system, plugins, (id, kind) -> tables.needsOnlySettings(id, kind, Tables.Use.WRITING));
     StoredObjects objects = new StoredObjects(system);
     this.store = store;
-    this.collations = Collations.of(tables);
+    this.isOnlyWriter = isOnlyWriter;
+    this.collations = tables.collations();
     this.journal =
         plugins
             .journal()
-            .map(id -> journalOf(system, id, tables, objects, comparesWriters))
+            .map(id -> journalOf(system, id, tables, objects, isOnlyWriter))
             .orElse(null);
     this.snapshots =
         tables
@@ -79,7 +87,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
         tables
             .states(Tables.Use.WRITING)
             .<Targets.States>map(
-                table -> new TableStates(plugins.stateStore().orElseThrow(), table, objects))
+                table -> new TableStates(table, objects))
             .or(() -> plugins.stateStore().map(id -> new OtherStateStore(system, id, objects)))
             .orElse(null);
   }
@@ -89,14 +97,14 @@ public final class PluginDestination implements Destination, AutoCloseable {
       String id,
       Tables tables,
       StoredObjects objects,
-      boolean comparesWriters) {
-    Optional<JdbcEventTable> table = tables.writableEvents();
+      boolean isOnlyWriter) {
+    Optional<TablesOfKind<EventTable>> table = tables.events(Tables.Use.WRITING);
     return table.isEmpty()
-        ? new OtherJournal(system, id, objects, comparesWriters)
+        ? new OtherJournal(system, id, objects, isOnlyWriter)
         : new TableJournal(
             table.get(),
             objects,
-            comparesWriters,
+            isOnlyWriter,
             event -> new JournalClient(system, id, OtherPlugins.TIMEOUT).adaptForReading(event));
   }
 
@@ -112,9 +120,6 @@ public final class PluginDestination implements Destination, AutoCloseable {
     return Optional.ofNullable(states);
   }
 
-  public Collations collations() {
-    return collations;
-  }
 
   @Override
   public boolean takes(BackupRecord record) {
@@ -153,9 +158,11 @@ public final class PluginDestination implements Destination, AutoCloseable {
   private long checkOnce(Entity entity) {
     StagedId.Builder staged = entity.staged();
     Optional<StateRecord> state = entity.state();
-    if (((staged.getHasEventsInDestination() && !staged.hasHistory())
-            || (staged.getHasStateInDestination() && state.isEmpty()))
-        && store.describe(entity.id()).getWasErased()) {
+    boolean isOnlyThere =
+        (staged.getHasEventsInDestination() && !staged.hasHistory()) || (staged.getHasStateInDestination() && state.isEmpty());
+    if (isOnlyThere && isOnlyWriter) {
+      throw new RefusedIdException("the database has data of it, and the store has none");
+    } else if (isOnlyThere && store.describe(entity.id()).getWasErased()) {
       throw new RefusedIdException("it was erased here: remove it from the other plugins, too");
     }
     requireOwnRows(entity);
@@ -223,7 +230,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
   public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
     return journal instanceof TableJournal tables
         ? new TableAppender(
-            tables.table(),
+            tables.tables(),
             tasks,
             refusals,
             written.events(),
@@ -265,6 +272,9 @@ public final class PluginDestination implements Destination, AutoCloseable {
                       entity.snapshots().filter(it -> snapshots.save(entity.id(), it)).count()));
     }
     if (entity.staged().hasHistory()) {
+      if (entity.history().getSkippedTo() <= entity.newestSnapshot()) { // the snapshot keeps the number
+        entity.staged().getHistoryBuilder().clearSkippedTo();
+      }
       call(
           entity.id(),
           again -> {
@@ -272,6 +282,10 @@ public final class PluginDestination implements Destination, AutoCloseable {
             return snapshots != null && snapshots.deleteAfter(entity.id(), entity.newestSnapshot());
           });
     }
+    saveState(entity, written);
+  }
+
+  void saveState(Entity entity, Written written) {
     entity
         .state()
         .filter(

@@ -1,10 +1,14 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
+import io.troupe.sharding.internal.migration.tables.EventTable;
+import java.util.HashMap;
+import java.util.Map;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
+
 import io.troupe.sharding.internal.migration.copy.core.Destination;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
-import io.troupe.sharding.internal.migration.tables.JdbcEventTable;
-import io.troupe.sharding.internal.migration.tables.JdbcEventTable.NewEvent;
+import io.troupe.sharding.internal.migration.tables.EventTable.NewEvent;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.ArrayList;
@@ -13,7 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 
 /**
- * Writes the events of many ids to JDBC's tables in one transaction. Events with a common tag must
+ * Writes the events of many ids to a table in one transaction. Events with a common tag must
  * be written one after the other, so with a commit for each the copy would fall behind a busy
  * store.
  */
@@ -21,7 +25,7 @@ final class TableAppender implements Destination.Appender {
   private static final int EVENTS_IN_WRITE = 500;
   private static final int BYTES_IN_WRITE = 1 << 20;
 
-  private final JdbcEventTable table;
+  private final TablesOfKind<EventTable> tables;
   private final OrderedTasks tasks;
   private final Refusals refusals;
   private final LongAdder written;
@@ -33,12 +37,12 @@ final class TableAppender implements Destination.Appender {
    * @param writeAlone repeats the write of one id, and refuses the id if that fails only for it
    */
   TableAppender(
-      JdbcEventTable table,
+      TablesOfKind<EventTable> tables,
       OrderedTasks tasks,
       Refusals refusals,
       LongAdder written,
       BiConsumer<String, List<EventRecord>> writeAlone) {
-    this.table = table;
+    this.tables = tables;
     this.tasks = tasks;
     this.refusals = refusals;
     this.written = written;
@@ -59,19 +63,26 @@ final class TableAppender implements Destination.Appender {
   public void flush() {
     if (!batch.isEmpty()) {
       List<NewEvent> events = List.copyOf(batch);
-      tasks.add(List.of(table), batchBytes, () -> write(events));
+      tasks.add(List.of(tables), batchBytes, () -> write(events));
       batch.clear();
       batchBytes = 0;
     }
   }
 
   private void write(List<NewEvent> all) {
-    List<NewEvent> events = all.stream().filter(event -> !refusals.has(event.id())).toList();
-    try {
-      table.append(events);
-      written.add(events.size());
-    } catch (IllegalStateException mayBeOfOneId) {
-      events.forEach(event -> writeAlone.accept(event.id(), List.of(event.record())));
+    Map<String, EventTable> ofIds = new HashMap<>();
+    Map<EventTable, List<NewEvent>> byTable = new HashMap<>();
+    for (NewEvent event : all) {
+      refusals.unlessRefused(event.id(), () ->
+          byTable.computeIfAbsent(ofIds.computeIfAbsent(event.id(), tables::writing), _ -> new ArrayList<>()).add(event));
     }
+    byTable.forEach((table, events) -> {
+      try {
+        table.append(events);
+        written.add(events.size());
+      } catch (IllegalStateException mayBeOfOneId) {
+        events.forEach(event -> writeAlone.accept(event.id(), List.of(event.record())));
+      }
+    });
   }
 }

@@ -1,32 +1,31 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
+import java.util.ArrayList;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
-import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
-import io.troupe.sharding.internal.migration.tables.JdbcEventTable;
-import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
-import java.util.ArrayList;
-import java.util.List;
+import io.troupe.sharding.internal.migration.tables.EventTable;
 import java.util.function.Function;
+import io.troupe.sharding.internal.proto.backup.History;
 import java.util.stream.IntStream;
+import java.util.List;
 import org.apache.pekko.persistence.PersistentRepr;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
 
 /**
- * The tables of JDBC's journal, which get the stored bytes.
+ * The tables of journals, which get the stored bytes.
  *
  * @param adapters gives what a recovery from that journal makes of an event
  */
 record TableJournal(
-    JdbcEventTable table,
-    StoredObjects objects,
-    boolean comparesWriters,
-    Function<PersistentRepr, List<Object>> adapters)
+    TablesOfKind<EventTable> tables, StoredObjects objects, boolean comparesWriters, Function<PersistentRepr, List<Object>> adapters)
     implements Targets.Journal {
+  /** A row that is marked as deleted may lie beyond the last event. */
   @Override
   public long highest(String id) {
-    return table.highest(id);
+    return tables.reading(id).bounds(id).last();
   }
 
   /** The bytes may differ if a copy through the plugin has brought the event. */
@@ -34,20 +33,13 @@ record TableJournal(
   public boolean has(String id, EventRecord record) {
     Event ours = record.getEvent();
     List<Event> found = new ArrayList<>();
-    table.readFrom(
-        id,
-        ours.getSequenceNr(),
-        (same, row, isDeleted) -> {
-          if (!isDeleted
-              && Entity.numberOf(row) == ours.getSequenceNr()
-              && (!comparesWriters || row.getWriter().equals(record.getWriter()))) {
-            found.add(row.getEvent());
-          }
-        });
+    tables.reading(id).read(id, ours.getSequenceNr(), ours.getSequenceNr(), (_, row, isDeleted) -> {
+      if (!isDeleted && (!comparesWriters || row.getWriter().equals(record.getWriter()))) {
+        found.add(row.getEvent());
+      }
+    });
     return found.stream()
-        .anyMatch(theirs ->
-            objects.areSameSerialized(ours.getEvent(), theirs.getEvent())
-                || recoverAlike(id, ours, theirs));
+        .anyMatch(theirs -> objects.areSameSerialized(ours.getEvent(), theirs.getEvent()) || recoverAlike(id, ours, theirs));
   }
 
   /** {@code EventCopy} may have put an event through an adapter of the journal. */
@@ -55,8 +47,7 @@ record TableJournal(
     List<Object> one = recovered(id, ours);
     List<Object> other = recovered(id, theirs);
     return one.size() == other.size()
-        && IntStream.range(0, one.size())
-            .allMatch(at -> objects.areSame(one.get(at), other.get(at)));
+        && IntStream.range(0, one.size()).allMatch(at -> objects.areSame(one.get(at), other.get(at)));
   }
 
   private List<Object> recovered(String id, Event event) {
@@ -66,12 +57,16 @@ record TableJournal(
 
   @Override
   public long countExpected(Entity entity) {
+    long highest = tables.reading(entity.id()).bounds(entity.id()).highest();
+    if (highest > Math.max(entity.history().getHighest(), entity.history().getSkippedTo())) {
+      Targets.requireHighest(entity.history(), highest);
+    }
     return entity.events(0).count();
   }
 
   @Override
   public void append(String id, List<EventRecord> events) {
-    table.append(events.stream().map(event -> new JdbcEventTable.NewEvent(id, event)).toList());
+    tables.writing(id).append(events.stream().map(event -> new EventTable.NewEvent(id, event)).toList());
   }
 
   @Override
@@ -79,14 +74,18 @@ record TableJournal(
     String id = history.getPersistenceId();
     Targets.requireHighest(history, Math.max(highest(id), history.getDeletedTo()));
     if (history.getDeletedTo() > 0) {
-      table.deleteTo(id, history.getDeletedTo());
+      tables.writing(id).deleteTo(id, history.getDeletedTo());
     }
   }
 
   @Override
   public void finish(History history, long expected) {
+    String id = history.getPersistenceId();
     delete(history);
-    long count = table.count(history.getPersistenceId());
+    if (history.getSkippedTo() > 0) {
+      tables.writing(id).useUpTo(id, history.getSkippedTo());
+    }
+    long count = tables.reading(id).count(id);
     if (count != expected) {
       throw new RefusedIdException("the journal has " + count + " events instead of " + expected);
     }

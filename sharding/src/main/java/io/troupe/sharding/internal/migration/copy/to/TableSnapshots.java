@@ -1,26 +1,28 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
+
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.tables.SnapshotTable;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 
-/** The table of JDBC's snapshot store, which gets the stored bytes. */
-record TableSnapshots(SnapshotTable table, StoredObjects objects) implements Targets.Snapshots {
+/** The tables of snapshot stores, which get the stored bytes. */
+record TableSnapshots(TablesOfKind<SnapshotTable> tables, StoredObjects objects) implements Targets.Snapshots {
   @Override
   public long newestNumber(String id) {
-    return table.newest(id, Long.MAX_VALUE).map(Snapshot::getSequenceNr).orElse(-1L);
+    return tables.reading(id).newest(id, Long.MAX_VALUE).map(Snapshot::getSequenceNr).orElse(-1L);
   }
 
   @Override
   public boolean save(String id, Snapshot snapshot) {
     boolean isNew =
-        table
+        tables.reading(id)
             .newest(id, snapshot.getSequenceNr())
             .filter(theirs -> hasSameBytes(theirs, snapshot) || isOriginal(theirs, snapshot))
             .isEmpty();
     if (isNew) {
-      table.save(id, snapshot);
+      tables.writing(id).save(id, snapshot);
     }
     return isNew;
   }
@@ -45,13 +47,13 @@ record TableSnapshots(SnapshotTable table, StoredObjects objects) implements Tar
   public boolean deleteAfter(String id, long number) {
     boolean hasLater = newestNumber(id) > number;
     if (hasLater) {
-      table.deleteAfter(id, number);
+      tables.reading(id).deleteAfter(id, number);
     }
     return hasLater;
   }
 
   @Override
   public void deleteBefore(String id, long number, long savedSinceMillis) {
-    table.deleteBefore(id, number, savedSinceMillis);
+    tables.reading(id).deleteBefore(id, number, savedSinceMillis);
   }
 }

@@ -1,16 +1,16 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
-import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
-import io.troupe.sharding.internal.migration.tables.StateTable;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.migration.tables.StateTable;
+import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
 
-/** The table of JDBC's durable state store, which gets the stored bytes. */
-record TableStates(String pluginId, StateTable table, StoredObjects objects)
-    implements Targets.States {
+/** The tables of durable state stores, which get the stored bytes. */
+record TableStates(TablesOfKind<StateTable> tables, StoredObjects objects) implements Targets.States {
   @Override
   public boolean has(String id) {
-    return table.read(id).isPresent();
+    return tables.reading(id).has(id);
   }
 
   @Override
@@ -20,35 +20,26 @@ record TableStates(String pluginId, StateTable table, StoredObjects objects)
 
   @Override
   public boolean save(String id, StateRecord state) {
-    return save(id, state, Long.MAX_VALUE);
-  }
-
-  @Override
-  public void saveUnlessChanged(String id, StateRecord state, long offset) {
-    save(id, state, offset);
-  }
-
-  private boolean save(String id, StateRecord state, long offset) {
     boolean isBehind = isBehind(id, state);
-    if (isBehind && !table.save(id, state, offset)) {
-      throw new RefusedIdException("another writer has just stored its state in " + pluginId);
+    if (isBehind) {
+      tables.writing(id).save(id, state);
     }
     return isBehind;
   }
 
   /** Refuses the id if the table has a later state, or another one with the same revision. */
   private boolean isBehind(String id, StateRecord ours) {
+    StateTable table = tables.reading(id);
     StateRecord theirs = table.read(id).orElse(null);
     if (theirs == null) {
       return ours.hasState();
     } else if (theirs.getRevision() < ours.getRevision()) {
       return true;
     } else if (theirs.getRevision() == ours.getRevision()
-        && ours.hasState()
+        && ours.hasState() == theirs.hasState()
         && objects.areSameSerialized(ours.getState(), theirs.getState())) {
       return false;
     }
-    throw new RefusedIdException(
-        pluginId + " has another state, at revision " + theirs.getRevision());
+    throw new RefusedIdException(table.pluginId() + " has another state, at revision " + theirs.getRevision());
   }
 }

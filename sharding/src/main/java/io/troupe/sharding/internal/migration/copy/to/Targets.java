@@ -1,7 +1,8 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+
 import io.troupe.sharding.internal.migration.copy.core.Entity;
-import io.troupe.sharding.internal.migration.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
@@ -16,7 +17,7 @@ final class Targets {
   private Targets() {}
 
   interface Journal {
-    /** Returns the highest number of an id, deleted or not. */
+    /** Returns the number after which the events of an id must be written. */
     long highest(String id);
 
     /** Returns whether the journal has this event. */
@@ -68,10 +69,6 @@ final class Targets {
     /** Returns whether the store was changed. */
     boolean save(String id, StateRecord state);
 
-    /** Does the same, but refuses a state that was stored after an offset, if offsets are known. */
-    default void saveUnlessChanged(String id, StateRecord state, long offset) {
-      save(id, state);
-    }
   }
 
   static void requireHighest(History history, long stored) {

@@ -1,5 +1,8 @@
 package io.troupe.sharding.internal.node.plugins.query;
 
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+
 import io.troupe.persistence.plugin.Envelopes;
 import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.node.plugins.journal.EventCodec;
@@ -34,6 +37,7 @@ public final class EventQueries {
   private final ShardQueries shards;
   private final EventCodec codec;
   private final Envelopes envelopes;
+  private final boolean hasR2dbcOffsets;
 
   /**
    * @param refreshInterval how often live queries ask for changes of shards on other nodes
@@ -44,6 +48,7 @@ public final class EventQueries {
     this.shards = new ShardQueries(system, refreshInterval);
     this.codec = new EventCodec(system);
     this.envelopes = new Envelopes(system, journal);
+    this.hasR2dbcOffsets = system.settings().config().hasPath(SliceOffsets.R2DBC_STORE);
   }
 
   public Source<String, NotUsed> currentIds() {
@@ -120,7 +125,7 @@ public final class EventQueries {
         translation.isEmpty()
             ? shards.byOffset(which, Envelopes.number(after), isLive)
             : BatchSource.after(
-                () -> plugins.shards().open().thenCompose(CopiedOffsets::read),
+                () -> plugins.shards().open().thenCompose(this::notesUnlessRolledBack),
                 notes ->
                     shards.byOffset(
                         which,
@@ -129,11 +134,17 @@ public final class EventQueries {
     return items.mapConcat(item -> envelopes(item, item.getOffset()));
   }
 
+  /** A rollback gives projections offsets of the database, which would repeat events here. */
+  private CompletionStage<StateRecord> notesUnlessRolledBack(Shards all) {
+    return plugins.shards().migrationGate().newest(all).thenCompose(migration -> {
+      if (migration.getIsFinal() || migration.getPhase() == MigrationRecord.Phase.ROLLED_BACK) {
+        throw new IllegalStateException("the migration is rolled back: stop this node");
+      }
+      return CopiedOffsets.read(all);
+    });
+  }
+
   private long translate(ToLongFunction<CopiedJournals> translation, CopiedJournals notes) {
-    if (plugins.shards().migrationGate().isIn(MigrationRecord.Phase.ROLLED_BACK)) {
-      // The offset may be one that the rollback has printed, which would repeat events here.
-      throw new IllegalStateException("the migration is rolled back: stop this node");
-    }
     try {
       return translation.applyAsLong(notes);
     } catch (IllegalArgumentException behind) {
@@ -150,10 +161,17 @@ public final class EventQueries {
   }
 
   /** Returns how the notes of copies give this store's offset, for one of another journal. */
-  private static Optional<ToLongFunction<CopiedJournals>> translationOf(
+  private Optional<ToLongFunction<CopiedJournals>> translationOf(
       Selection which, Offset after) {
     if (which.tagName().isEmpty() && after instanceof TimestampOffset time) {
-      return Optional.of(notes -> SliceOffsets.translate(notes, which.query().getSlices(), time));
+      return Optional.of(notes -> {
+        if (hasR2dbcOffsets) {
+          throw new IllegalArgumentException(
+              "a projection has a TimestampOffset, which R2DBC's offset store would prefer to Troupe's offsets at each start:"
+                  + " delete its rows in the table of timestamp offsets, and store the offset that ShardingAdmin.offsetAfterCopy gives");
+        }
+        return SliceOffsets.translate(notes, which.query().getSlices(), time);
+      });
     }
     return which
         .tagName()

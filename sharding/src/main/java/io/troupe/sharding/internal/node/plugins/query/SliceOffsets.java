@@ -14,6 +14,9 @@ import org.apache.pekko.persistence.query.TimestampOffset;
 
 /** Lets a query by slices go on from a timestamp of a copied journal. See {@link CopiedOffsets}. */
 public final class SliceOffsets {
+  /** The section of the module that prefers a stored timestamp to any later offset of Troupe. */
+  public static final String R2DBC_STORE = "pekko.projection.r2dbc.offset-store";
+
   private SliceOffsets() {}
 
   /**

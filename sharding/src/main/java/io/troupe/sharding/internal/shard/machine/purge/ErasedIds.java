@@ -51,7 +51,7 @@ public record ErasedIds(
     String id = command.getPersistenceId();
     StreamRecord stream = events.stream(id);
     boolean hadSnapshots = snapshots.erase(id);
-    boolean hadState = states.erase(id);
+    boolean hadState = !command.getIsOfCopy() && states.erase(id);
     boolean hadRows = rows.eraseSome(id) || hadDeliveries;
     boolean wasListed = changes.lists(id); // also after its last snapshot is deleted
     changes.erased(id);

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.migration.copy.core;
+package io.troupe.sharding.internal.node.job;
 
 import io.troupe.persistence.Printable;
 
