@@ -2,6 +2,7 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.internal.pekko.PekkoVersion;
+import io.troupe.sharding.internal.node.plugins.journal.StandIns;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.query.ReadJournalProvider;
@@ -11,8 +12,9 @@ public final class ReplicatedReadJournalProvider implements ReadJournalProvider 
   private final ReplicatedReadJournal journal;
   private final Persistence persistence;
 
-  public ReplicatedReadJournalProvider(ExtendedActorSystem system, Config config) {
+  public ReplicatedReadJournalProvider(ExtendedActorSystem system, Config config, String path) {
     PekkoVersion.requireQueries();
+    StandIns.requireCopied(system.settings().config(), config, path);
     this.journal = ReplicatedReadJournal.of(system, config);
     this.persistence = Persistence.get(system);
   }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.ScalaStateStore;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
+import io.troupe.sharding.internal.node.plugins.journal.StandIns;
 import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
@@ -16,6 +17,7 @@ public final class ReplicatedStateStoreProvider implements DurableStateStoreProv
 
   public ReplicatedStateStoreProvider(ExtendedActorSystem system, Config config, String path) {
     PluginSections.check(config, path, ReplicatedStateStore.IDENTIFIER);
+    StandIns.requireCopied(system.settings().config(), config, path);
     StoreContract.DURABLE_STATE.require(system);
     StateStorage states = new StateStorage(system, config, path);
     this.store = new ReplicatedStateStore(system, states);

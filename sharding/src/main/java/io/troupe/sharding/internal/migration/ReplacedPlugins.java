@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.migration;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
@@ -9,12 +10,13 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.Printable;
-import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.sharding.internal.base.ConfiguredPlugins;
 import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.node.plugins.DerivedPlugins;
+import io.troupe.sharding.internal.node.plugins.RelatedSections;
+import io.troupe.sharding.internal.node.plugins.journal.StandIns;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -105,8 +107,9 @@ public final class ReplacedPlugins {
         ids.add(name);
       } else {
         throw wrong(
-            "%s is not the id of another plugin in this configuration. Write jdbc, r2dbc, cassandra, plugin ids such as [my-journal, my-snapshots], or nothing"
-                .formatted(Printable.of(name)));
+            "%s is not the id of another plugin in this configuration. Write jdbc, r2dbc, cassandra, plugin ids such as [my-journal, my-snapshots], or nothing. %s"
+                .formatted(
+                    Printable.of(name), StandIns.WITHOUT_ARTIFACT.formatted(Printable.of(name))));
       }
     }
     for (String id : leftIn(settings)) {
@@ -137,20 +140,24 @@ public final class ReplacedPlugins {
     if (config.hasPath(SOURCES)) { // that of another ActorSystem
       return config;
     }
-    Map<String, Kind> plugins = kindsOf(config, loader);
-    Config next = config.withValue(SOURCES, ConfigValueFactory.fromMap(sourcesOf(config, plugins)));
+    Map<String, Kind> named = kindsOf(config, loader);
+    Map<String, Kind> plugins = new LinkedHashMap<>(named);
+    copiesIn(config).forEach((id, origin) -> plugins.put(id, requireNonNull(named.get(origin))));
+    Config next = config.withValue(SOURCES, ConfigValueFactory.fromMap(sourcesOf(config, named)));
     for (Map.Entry<String, Kind> plugin : plugins.entrySet()) {
       String id = plugin.getKey();
       next = withRealPlugin(next, config, id, plugins.keySet());
       next = next.withValue(id, standIn(config, id, plugin.getValue(), plugins).root());
     }
-    String journal = sourceOf(next, Kind.JOURNAL).orElse("");
-    for (String key : List.of(".event-adapters", ".event-adapter-bindings")) {
-      if (!journal.isEmpty() && next.hasPath(journal + key)) {
-        next = next.withFallback(next.getValue(journal + key).atPath(Kind.JOURNAL.ownId + key));
+    Config applied =
+        next.withValue(StandIns.IDS, ConfigValueFactory.fromIterable(plugins.keySet()));
+    Map<String, String> defaults = new HashMap<>();
+    named.forEach((id, kind) -> {
+      if (sourceOf(applied, kind).map((REAL + id)::equals).orElseGet(() -> config.hasPath(id))) {
+        defaults.putIfAbsent(kind.ownId, id);
       }
-    }
-    return next;
+    });
+    return RelatedSections.withDefaults(applied, defaults);
   }
 
   /** Returns the ids of the real plugins of a kind that may have data, in the order of the key. */
@@ -175,17 +182,29 @@ public final class ReplacedPlugins {
               .or(() -> kindOf(config, id, loader))
               .orElseThrow(() ->
                   wrong(
-                      "the class of %s is missing, or is no journal, snapshot store, state store or read journal: %s"
-                          .formatted(id, config.getAnyRef(id + ".class")))));
+                      "the class of %1$s is missing, or is no journal, snapshot store, state store or read journal: %2$s. %3$s"
+                          .formatted(
+                              id,
+                              config.getAnyRef(id + ".class"),
+                              StandIns.WITHOUT_ARTIFACT.formatted(id)))));
     }
-    List<String> readJournals =
-        ConfiguredPlugins.sections(config)
-            .filter(id -> kindOf(config, id, loader).equals(Optional.of(Kind.READ_JOURNAL)))
-            .filter(
-                id -> OtherPlugins.journalOf(config, id).filter(plugins::containsKey).isPresent())
-            .toList();
-    readJournals.forEach(id -> plugins.put(id, Kind.READ_JOURNAL));
+    SwitchSettings settings = SwitchSettings.read(config);
+    Set<String> replaced = new TreeSet<>(plugins.keySet());
+    replaced.addAll(copiesIn(config).keySet());
+    for (String id : ConfiguredPlugins.sections(config).toList()) {
+      if (!leftIn(settings).contains(id)
+          && kindOf(config, id, loader).equals(Optional.of(Kind.READ_JOURNAL))
+          && OtherPlugins.journalOf(config, id).filter(replaced::contains).isPresent()) {
+        RelatedSections.requireSameTables(
+            config, id, replaced, sign -> lineWith(settings, sign, List.of(id)));
+        plugins.put(id, Kind.READ_JOURNAL);
+      }
+    }
     return plugins;
+  }
+
+  private static Map<String, String> copiesIn(Config config) {
+    return RelatedSections.copiesOf(config, namedIn(config), leftIn(SwitchSettings.read(config)));
   }
 
   private static Optional<Kind> kindOf(Config config, String id, ClassLoader loader) {
@@ -205,25 +224,17 @@ public final class ReplacedPlugins {
             groupingBy(it -> it.getValue().name(), mapping(it -> REAL + it.getKey(), toList())));
   }
 
-  /**
-   * The section keeps its other keys, as the application may read its database's settings there.
-   */
   private static Config standIn(Config config, String id, Kind kind, Map<String, Kind> plugins) {
-    Config old = config.hasPath(id) ? config.getConfig(id) : ConfigFactory.empty();
-    Map<String, Object> marks = new HashMap<>(Map.of("shares-data", true));
-    marks.put(PluginSections.REPLACED_CLASS, old.hasPath("class") ? old.getString("class") : "");
-    if (kind == Kind.READ_JOURNAL) {
-      OtherPlugins.journalOf(config, id)
-          .filter(plugins::containsKey)
-          .ifPresent(journal -> marks.put("write-plugin", journal));
-    }
-    Config own = config.getConfig(kind.ownId);
-    return ConfigFactory.parseMap(marks).withFallback(own).withFallback(old);
+    Config section = StandIns.of(config, id, kind.ownId);
+    return OtherPlugins.journalOf(config, id)
+        .filter(journal -> kind == Kind.READ_JOURNAL && plugins.containsKey(journal))
+        .map(journal -> section.withValue("write-plugin", ConfigValueFactory.fromAnyRef(journal)))
+        .orElse(section);
   }
 
   private static Config withRealPlugin(
       Config next, Config config, String id, Set<String> replaced) {
-    if (!config.hasPath(id + ".class")) {
+    if (!config.hasPath(id + ".class") || DerivedPlugins.isReplicated(config, id)) {
       return next;
     }
     Config real = withOwnPool(config, config.getConfig(id));
@@ -275,6 +286,7 @@ public final class ReplacedPlugins {
     Set<String> replaced = namedIn(config);
     Set<String> named = new TreeSet<>(replaced);
     named.addAll(leftIn(settings));
+    named.addAll(copiesIn(config).keySet());
     List<String> behind =
         Stream.of(PluginKind.values())
             .filter(kind ->

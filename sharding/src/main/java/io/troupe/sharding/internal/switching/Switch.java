@@ -6,14 +6,17 @@ import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.base.pekko.ExtensionMaps;
+import io.troupe.sharding.internal.base.pekko.HeldPermits;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.base.pekko.SystemConfig;
 import io.troupe.sharding.internal.entity.PekkoCounterparts;
 import io.troupe.sharding.internal.entity.ShardingForScala;
 import io.troupe.sharding.internal.entity.daemon.DaemonsForScala;
 import io.troupe.sharding.internal.migration.ReplacedPlugins;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.plugins.DerivedPlugins;
 import io.troupe.sharding.internal.node.plugins.journal.PluginIds;
+import io.troupe.sharding.internal.node.plugins.journal.StandIns;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +53,7 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
             StoreContract.SWITCH.require(system);
             replacePlugins(system, settings);
             enterAll(system, settings);
+            holdRecoveries(system, settings);
           }
           return new Extension() {};
         }
@@ -96,6 +100,17 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
       }
       LoggerFactory.getLogger(Switch.class)
           .info("The plugin ids {} mean Troupe", ReplacedPlugins.namedIn(config));
+    }
+  }
+
+  /** In a closed store, a recovery would time out, and its actor would stop for good. */
+  private static void holdRecoveries(ExtendedActorSystem system, SwitchSettings settings) {
+    if (settings.replacesPlugins()
+        && !ReplacedPlugins.hasJournalForTests(system.settings().config())) {
+      HeldPermits.until(
+          system,
+          system.settings().config().getStringList(StandIns.IDS),
+          () -> StoreNode.get(Adapter.toTyped(system)).shards().open());
     }
   }
 

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.troupe.sharding.internal.base.pekko.TrialRecovery.Plugin;
 import io.troupe.sharding.internal.node.plugins.journal.Plugins;
+import io.troupe.sharding.internal.node.plugins.journal.StandIns;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,6 +69,7 @@ public final class DerivedPlugins {
             .filter(id -> isReplicated(all, id))
             .findFirst()
             .orElse("troupe.sharding." + kind);
+    StandIns.requireCopied(node, all.getConfig(model), model);
     // The replicated journal has no replay filter either.
     Map<String, Object> changes =
         Map.of("class", plugin.getName(), "shares-data", true, "replay-filter.mode", "off");

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.node.plugins.journal;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.internal.pekko.JournalAdapters;
@@ -37,12 +38,14 @@ public final class EventStorage {
 
   private final Plugins plugins;
   private final TypesOnPekko onPekko;
+  private final Optional<String> refusal;
   private final EventCodec codec;
   private final Appends appends;
   private final Pending pending;
   private final EventWrite.Setup writing;
 
-  private EventStorage(ActorSystem system, String id) {
+  private EventStorage(ActorSystem system, Config config, String id) {
+    this.refusal = StandIns.refusal(system.settings().config(), config, id);
     this.plugins = Plugins.of(system, id);
     this.onPekko = new TypesOnPekko(system, id, PluginKind.JOURNAL);
     this.codec = new EventCodec(system);
@@ -55,7 +58,7 @@ public final class EventStorage {
   /** Returns the storage of the journal with this section and id. */
   public static EventStorage ofJournal(ActorSystem system, Config config, String id) {
     PluginIds.check(config, id, PluginKind.JOURNAL);
-    return new EventStorage(system, id);
+    return new EventStorage(system, config, id);
   }
 
   /**
@@ -222,7 +225,8 @@ public final class EventStorage {
     Optional<Recovery.Takeover> takeover = replay.takeover();
     Claimant claimant = Claimant.of(request.actor());
     plugins.shards().actorsOfOtherIds().recovers(id, request.actor());
-    DONE.thenRun(() -> onPekko.check(actor))
+    DONE.thenRun(() -> requireCopied(takeover))
+        .thenRun(() -> onPekko.check(actor))
         .thenRun(() -> plugins.idsFromPaths().check(id, actor))
         .thenCompose(
             done -> highest(id, takeover, request.from() - 1, claimant, replay::isAbandoned))
@@ -235,6 +239,14 @@ public final class EventStorage {
         })
         .exceptionally(failure -> RecoveryMessages.replayFailed(Stages.causeOf(failure)))
         .thenAccept(replay::send);
+  }
+
+  private void requireCopied(Optional<Recovery.Takeover> takeover) {
+    if (refusal.isPresent()) {
+      throw new TroupeConfigurationException(refusal.get());
+    } else if (takeover.orElse(null) instanceof SnapshotStorage.Refused refused) {
+      throw new TroupeConfigurationException(refused.why());
+    }
   }
 
   private CompletionStage<Done> read(

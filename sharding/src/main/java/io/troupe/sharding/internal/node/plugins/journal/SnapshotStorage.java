@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.node.plugins.journal;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
@@ -31,6 +32,10 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /** Saves, deletes and loads the snapshots of persistent actors. Thread-safe. */
 public final class SnapshotStorage {
+  /** Has the journal fail a recovery, too, which goes on if its snapshot is optional. */
+  record Refused(String why) implements Recovery.Takeover {}
+
+  private final Optional<String> refusal;
   private final Plugins plugins;
   private final TypesOnPekko onPekko;
   private final PayloadCodec payloads;
@@ -39,6 +44,7 @@ public final class SnapshotStorage {
   /** Makes the storage of the snapshot store with this section and id. */
   public SnapshotStorage(ActorSystem system, Config config, String id) {
     PluginIds.check(config, id, PluginKind.SNAPSHOTS);
+    this.refusal = StandIns.refusal(system.settings().config(), config, id);
     this.plugins = Plugins.of(system, id);
     this.onPekko = new TypesOnPekko(system, id, PluginKind.SNAPSHOTS);
     this.payloads = new PayloadCodec(system);
@@ -52,7 +58,12 @@ public final class SnapshotStorage {
   public void recover(RecoveryMessages.Load load, ActorRef actor) {
     String id = load.persistenceId();
     Recovery recovery = plugins.recoveries().beginSnapshot(actor, id);
-    if (load.wantsNone()) {
+    if (refusal.isPresent()) {
+      recovery.tell(
+          RecoveryMessages.loadFailed(new TroupeConfigurationException(refusal.get())),
+          new Recovery.LoadedSnapshot(new Refused(refusal.get()), 0));
+      return;
+    } else if (load.wantsNone()) {
       recovery.tell(RecoveryMessages.loaded(load, Optional.empty()));
       return;
     }
