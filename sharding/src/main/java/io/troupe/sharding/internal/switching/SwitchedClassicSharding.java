@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.switching;
 
 import io.troupe.sharding.ClassicReplicatedSharding;
+import io.troupe.sharding.internal.node.plugins.LeftBehind;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
@@ -36,6 +38,7 @@ final class SwitchedClassicSharding extends ClusterSharding {
       ShardAllocationStrategy strategy,
       Object stopMessage) {
     types.starts(type);
+    LeftBehind.note(Adapter.toTyped(system), type, settings);
     return types.isOnPekko(type)
         ? super.start(type, entity, settings, extractor, strategy, stopMessage)
         : troupe().start(type, entity, settings, extractor, strategy, stopMessage);
@@ -51,6 +54,7 @@ final class SwitchedClassicSharding extends ClusterSharding {
       ShardAllocationStrategy strategy,
       Object stopMessage) {
     types.starts(type);
+    LeftBehind.note(Adapter.toTyped(system), type, settings);
     return types.isOnPekko(type)
         ? super.start(type, entity, settings, entityId, shardId, strategy, stopMessage)
         : troupe().start(type, entity, settings, entityId, shardId, strategy, stopMessage);

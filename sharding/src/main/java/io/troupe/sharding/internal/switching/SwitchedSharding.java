@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.switching;
 
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.base.pekko.ClassicSettings;
+import io.troupe.sharding.internal.node.plugins.LeftBehind;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -36,6 +38,11 @@ final class SwitchedSharding extends ClusterSharding {
   @Override
   public <M, E> ActorRef<E> init(Entity<M, E> entity) {
     types.starts(entity.typeKey().name());
+    LeftBehind.note(
+        system,
+        entity.typeKey().name(),
+        ClassicSettings.of(
+            entity.settings().orElseGet(() -> ClusterShardingSettings.create(system))));
     return sideOf(entity.typeKey()).init(entity);
   }
 
