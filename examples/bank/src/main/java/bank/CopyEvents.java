@@ -19,16 +19,7 @@ public final class CopyEvents {
 
   /** Reads all accounts, and writes what Troupe lacks. */
   public static CompletionStage<Copied> run(ActorSystem<?> system) {
-    return copy(system, DATABASE);
-  }
-
-  /** Reads only the accounts that have got events since the last copy. */
-  public static CompletionStage<Copied> runForChanges(ActorSystem<?> system) {
-    return copy(system, DATABASE.onlyChanges());
-  }
-
-  private static CompletionStage<Copied> copy(ActorSystem<?> system, CopySource source) {
-    return ShardingAdmin.get(system).copyFrom(source, progress -> {}).thenApply(CopyEvents::done);
+    return ShardingAdmin.get(system).copyFrom(DATABASE, progress -> {}).thenApply(CopyEvents::done);
   }
 
   private static Copied done(AdminResult<Copied> result) {

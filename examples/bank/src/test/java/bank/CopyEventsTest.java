@@ -135,7 +135,7 @@ class CopyEventsTest {
 
       Copied all = CopyEvents.run(now.system()).toCompletableFuture().join();
       change(before, "anna", 7);
-      Copied changes = CopyEvents.runForChanges(now.system()).toCompletableFuture().join();
+      Copied changes = CopyEvents.run(now.system()).toCompletableFuture().join();
 
       assertEquals(new Copied(2, 3, new TreeMap<>()), all);
       assertEquals(new Copied(1, 1, new TreeMap<>()), changes);

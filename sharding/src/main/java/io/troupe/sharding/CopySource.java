@@ -187,16 +187,8 @@ public final class CopySource {
 
   private CopySource with(Choice next) {
     return new CopySource(
-        journal,
-        snapshotStore,
-        stateStore,
-        readJournal,
-        tags,
-        ids,
-        next,
-        leavesUnlistedIds);
+        journal, snapshotStore, stateStore, readJournal, tags, ids, next, leavesUnlistedIds);
   }
-
 
   /**
    * Says that the ids which the source does not list may stay behind. A journal that is known to
@@ -247,7 +239,6 @@ public final class CopySource {
   public Set<String> splitTags() {
     return choice.splitTags();
   }
-
 
   public boolean leavesUnlistedIds() {
     return leavesUnlistedIds;

@@ -27,10 +27,12 @@ import java.util.TreeMap;
  * @param refused the persistence ids that are not copied, with the reasons; at most 1,000
  * @param warnings sentences that say what is left behind
  * @param hasTriggers whether the database notes its changes, and is fenced from the cutover on
- * @param workers before the cutover, those of the projections; at most 200, first those with a problem
+ * @param workers before the cutover, those of the projections; at most 200, first those with a
+ *     problem
  * @param obstacles sentences that say why a cutover would be refused now
  * @param offsets after a rollback, the database's offset of each tag's last event
- * @param statements SQL that the owner of the tables must run, as the plugin's user lacks the rights
+ * @param statements SQL that the owner of the tables must run, as the plugin's user lacks the
+ *     rights
  * @param next the next step, for the operator
  */
 public record Migration(
@@ -89,7 +91,10 @@ public record Migration(
     NO_TAGS,
     /** Start: the ids that the source does not list may stay behind. */
     LEAVE_UNLISTED_IDS,
-    /** Start: leave the database's schema alone. The cutover then compares all data, and fences nothing. */
+    /**
+     * Start: leave the database's schema alone. The cutover then compares all data, and fences
+     * nothing.
+     */
     NO_TRIGGERS,
     /** Cutover: go on without a verification, or in spite of its differences. */
     UNVERIFIED,

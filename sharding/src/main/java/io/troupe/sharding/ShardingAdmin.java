@@ -375,9 +375,9 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Fences the database, copies the last changes, and opens the store. From then on the database follows the store. Stop
-   * the old cluster first. Refused while the source changes, and for what {@link Migration.Option}
-   * names.
+   * Fences the database, copies the last changes, and opens the store. From then on the database
+   * follows the store. Stop the old cluster first. Refused while the source changes, and for what
+   * {@link Migration.Option} names.
    */
   public CompletionStage<AdminResult<Migration>> cutOver(
       Set<Migration.Option> options, Consumer<Progress> progress) {
@@ -389,13 +389,17 @@ public final class ShardingAdmin implements Extension {
    *
    * @param leftWorkers {@linkplain Migration.Worker#name names of workers}, or of whole projections
    */
-  public CompletionStage<AdminResult<Migration>> cutOver(Set<Migration.Option> options, Set<String> leftWorkers, Consumer<Progress> progress) {
-    return migration.cutOver(Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress));
+  public CompletionStage<AdminResult<Migration>> cutOver(
+      Set<Migration.Option> options, Set<String> leftWorkers, Consumer<Progress> progress) {
+    return migration.cutOver(
+        Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress));
   }
 
   /**
    * Ends all writes to the store for good, and copies the last changes to the database, which then
-   * has every acknowledged write, the offsets of its projections, and no trigger. If it is refused, the store takes writes as before. Before the cutover, it only removes the triggers and closes the store for good.
+   * has every acknowledged write, the offsets of its projections, and no trigger. If it is refused,
+   * the store takes writes as before. Before the cutover, it only removes the triggers and closes
+   * the store for good.
    */
   public CompletionStage<AdminResult<Migration>> rollBack(
       Set<Migration.Option> options, Consumer<Progress> progress) {
@@ -403,8 +407,10 @@ public final class ShardingAdmin implements Extension {
   }
 
   /** Does the same, and leaves some workers of projections with Troupe's offsets. */
-  public CompletionStage<AdminResult<Migration>> rollBack(Set<Migration.Option> options, Set<String> leftWorkers, Consumer<Progress> progress) {
-    return migration.rollBack(Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress));
+  public CompletionStage<AdminResult<Migration>> rollBack(
+      Set<Migration.Option> options, Set<String> leftWorkers, Consumer<Progress> progress) {
+    return migration.rollBack(
+        Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress));
   }
 
   /**

@@ -98,7 +98,7 @@ public final class MoveBenchmark extends Benchmark {
         for (int round = 0; round < lastRounds; round++) {
           journal.add(newEvents);
           events += newEvents;
-          print(table, count, "last", newEvents, jvm.ask(MoveMain.CHANGES + " " + newEvents));
+          print(table, count, "last", newEvents, jvm.ask(MoveMain.ALL + " " + newEvents));
         }
         jvm.ask(MoveMain.READ_BACK + " " + events);
       }

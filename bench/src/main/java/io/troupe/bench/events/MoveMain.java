@@ -29,12 +29,11 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 
 /**
- * The program of the {@link MoveBenchmark}'s JVM, which has all nodes. A request is {@link #ALL},
- * {@link #CHANGES} or {@link #READ_BACK}, and the number of events that this must find.
+ * The program of the {@link MoveBenchmark}'s JVM, which has all nodes. A request is {@link #ALL} or
+ * {@link #READ_BACK}, and the number of events that this must find.
  */
 final class MoveMain implements ForkedJvm.Program {
   static final String ALL = "all";
-  static final String CHANGES = "changes";
   static final String READ_BACK = "read-back";
 
   private static final String SYSTEM = "move";
@@ -79,7 +78,6 @@ final class MoveMain implements ForkedJvm.Program {
     long events = Long.parseLong(words[1]);
     return switch (words[0]) {
       case ALL -> copy(DATABASE, events);
-      case CHANGES -> copy(DATABASE.onlyChanges(), events);
       default -> readBack(events);
     };
   }

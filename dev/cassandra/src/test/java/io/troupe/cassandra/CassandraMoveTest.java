@@ -130,7 +130,7 @@ class CassandraMoveTest {
   @Test
   void events_move_in_with_their_order_and_times_and_the_last_round_finds_those_without_a_tag() {
     try (Application app = new Application(server, "moved", directory)) {
-      CopySource changes = SOURCE.withTags(List.of("carts", "unused")).onlyChanges();
+      CopySource changes = SOURCE.withTags(List.of("carts", "unused"));
       for (int at = 0; at < 60; at++) {
         app.write(CASSANDRA, "Cart|" + at % 20, "carts");
       }
@@ -216,7 +216,7 @@ class CassandraMoveTest {
           app.write(CASSANDRA, "Cart|" + at, tags.get(at % count));
         }
         long startNanos = System.nanoTime();
-        Copied copied = done(app.admin().copyFrom(SOURCE.withTags(tags).onlyChanges(), it -> {}));
+        Copied copied = done(app.admin().copyFrom(SOURCE.withTags(tags), it -> {}));
         System.out.printf(
             Locale.ROOT,
             "%d tags, %s: %.1f s%n",

@@ -43,7 +43,7 @@ final class BothStores implements AutoCloseable {
           .withStateStore("jdbc-durable-state-store");
 
   /** Slick's profile and the driver, by the scheme of a URL. */
-  private static final Map<String, List<String>> PRODUCTS =
+  static final Map<String, List<String>> PRODUCTS =
       Map.of(
           "h2", List.of("H2", "org.h2.Driver"),
           "postgresql", List.of("Postgres", "org.postgresql.Driver"),

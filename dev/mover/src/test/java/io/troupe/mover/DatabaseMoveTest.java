@@ -10,7 +10,6 @@ import io.troupe.mover.Ledgers.Action;
 import io.troupe.mover.Ledgers.Kind;
 import io.troupe.mover.Ledgers.Ledger;
 import io.troupe.sharding.AdminResult;
-import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.ShardingAdmin;
@@ -90,12 +89,10 @@ class DatabaseMoveTest {
     database.add(anna, 300);
     var named = DATABASE.withIds(List.of(anna, nobody, "anna"));
 
-    for (var source : List.of(named, named.onlyChanges())) {
-      var result = await(ShardingAdmin.get(troupe.system()).copyFrom(source, progress -> {}));
-      assertEquals(
-          Set.of(nobody, "anna"),
-          ((AdminResult.Done<EventCopy.Copied>) result).value().refused().keySet());
-    }
+    var result = await(ShardingAdmin.get(troupe.system()).copyFrom(named, progress -> {}));
+    assertEquals(
+        Set.of(nobody, "anna"),
+        ((AdminResult.Done<EventCopy.Copied>) result).value().refused().keySet());
   }
 
   @Test
@@ -107,11 +104,9 @@ class DatabaseMoveTest {
     Ledger moved = troupe.recover(state);
     stores.emptyStatesOfDatabase();
 
-    for (CopySource source : List.of(DATABASE, DATABASE.onlyChanges())) {
-      Copied copied = BothStores.done(stores.admin().copyFrom(source, progress -> {}));
-      assertEquals(moved, troupe.recover(state));
-      assertEquals(1, copied.warnings().size(), copied.toString());
-    }
+    Copied copied = BothStores.done(stores.admin().copyFrom(DATABASE, progress -> {}));
+    assertEquals(moved, troupe.recover(state));
+    assertEquals(1, copied.warnings().size(), copied.toString());
   }
 
   @Test
@@ -155,7 +150,7 @@ class DatabaseMoveTest {
     database.deleteState(state);
     database.add(state, 4);
 
-    stores.copyIn(DATABASE.onlyChanges());
+    stores.copyIn(DATABASE);
 
     assertOnBoth(new Ledger("4 ", 1, 0), state);
   }
@@ -183,7 +178,7 @@ class DatabaseMoveTest {
 
     assertEquals(database.recover(retained), troupe.recover(retained));
     assertOnBoth(new Ledger("1 2 3 ", 3, 3), purged);
-    stores.copyIn(DATABASE.onlyChanges());
+    stores.copyIn(DATABASE);
     assertOnBoth(new Ledger("1 2 3 ", 3, 0), growing);
   }
 

@@ -7,7 +7,6 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.ReplicaHost;
-import io.troupe.mover.Ledgers.Kind;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Mend;
 import io.troupe.sharding.Migration;
@@ -41,8 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The database follows the store after a cutover, through failures, mends and load. */
 @Tag("full")
 class FollowingDatabaseTest {
-  private static final String FOREIGN = Kind.STATE.id("foreign");
-  private static final String OWN = Kind.STATE.id("own");
 
   @RegisterExtension static final DatabaseServer SERVER = new DatabaseServer();
 
@@ -50,10 +47,7 @@ class FollowingDatabaseTest {
   @TempDir Path data;
 
   private ShopNode cutOver() {
-    ShopNode next = ShopNode.onTroupe(url, data);
-    next.start();
-    done(next.cutOver(Option.UNVERIFIED));
-    return next;
+    return ShopNode.onTroupe(url, data).moveIn();
   }
 
   private ShopNode cutOverWithOneCart() {
@@ -63,65 +57,8 @@ class FollowingDatabaseTest {
     return cutOver();
   }
 
-  private long revisionOf(String id) {
-    return Shop.execute(
-        url,
-        "SELECT MAX(\"revision\") FROM \"durable_state\" WHERE \"persistence_id\" = '" + id + "'");
-  }
-
   private void rename(String table, String to) {
     Shop.execute(url, "ALTER TABLE \"%s\" RENAME TO \"%s\"".formatted(table, to));
-  }
-
-  /** Returns when a round that has begun after this call has ended. */
-  private static Migration afterRound(ShopNode node) {
-    Instant from = Instant.now().plusMillis(100);
-    Waiting.until(
-        "a round", () -> Instant.now().minus(node.migration().lag().orElseThrow()), from::isBefore);
-    return node.migration();
-  }
-
-  @Test
-  void the_state_of_an_old_node_is_kept_also_if_the_copy_has_failed_meanwhile() {
-    try (ShopNode old = ShopNode.onDatabase(url)) {
-      old.ledgers().add(FOREIGN, 1);
-      try (ShopNode next = cutOver()) {
-        next.ledgers().add(OWN, 1);
-        Waiting.until("the state is copied", () -> revisionOf(OWN) == 1);
-        rename("durable_state", "away"); // mostly before the next round has checked that row
-        next.ledgers().add(OWN, 2);
-        next.ledgers().add(FOREIGN, 3, 4);
-      }
-      rename("away", "durable_state");
-      old.ledgers().add(FOREIGN, 2);
-    }
-    try (ShopNode next = ShopNode.onTroupe(url, data)) {
-      assertThat(afterRound(next).refused()).containsOnlyKeys(FOREIGN);
-      assertThat(revisionOf(FOREIGN)).isEqualTo(2);
-      assertThat(revisionOf(OWN)).isEqualTo(2);
-    }
-  }
-
-  @Test
-  void a_late_write_of_an_earlier_worker_does_not_undo_a_deletion() {
-    String columns =
-        "\"persistence_id\", \"revision\", \"state_payload\", \"state_serial_id\","
-            + " \"state_timestamp\"";
-    try (ShopNode next = cutOverWithOneCart()) {
-      next.ledgers().add(OWN, 1);
-      afterRound(next);
-      Shop.execute(url, "CREATE TABLE late AS SELECT * FROM \"durable_state\"");
-      next.ledgers().deleteState(OWN);
-      afterRound(next);
-      assertThat(revisionOf(OWN)).isZero();
-    }
-    Shop.execute(
-        url, "INSERT INTO \"durable_state\" (%1$s) SELECT %1$s FROM late".formatted(columns));
-    assertThat(revisionOf(OWN)).isEqualTo(1);
-    try (ShopNode next = ShopNode.onTroupe(url, data)) {
-      assertThat(afterRound(next).refused()).isEmpty();
-      assertThat(revisionOf(OWN)).isZero();
-    }
   }
 
   @Test
@@ -137,7 +74,7 @@ class FollowingDatabaseTest {
               .toList();
       rename("away", "event_journal");
 
-      assertThat(afterRound(next).refused()).isEmpty();
+      assertThat(next.afterRound().refused()).isEmpty();
       assertThat(pace.begun(BackgroundWork.COPIES) + pace.begun(BackgroundWork.BACKUPS))
           .isEqualTo(turns);
       if (SERVER.postgres().isPresent()) {
@@ -173,7 +110,7 @@ class FollowingDatabaseTest {
       done(next.cutOver(Option.UNVERIFIED));
       for (int snapshots = 0; snapshots < 5; snapshots++) {
         IntStream.range(0, 5).forEach(payment -> next.pay("anna", 1));
-        afterRound(next);
+        next.afterRound();
       }
 
       Waiting.until(
@@ -195,7 +132,7 @@ class FollowingDatabaseTest {
   void rounds_use_up_no_base_of_a_backup() {
     try (ShopNode next = cutOverWithOneCart()) {
       next.pay("anna", 1);
-      afterRound(next);
+      next.afterRound();
       try (Cut cut =
           LedgerNode.await(BackupModule.backupsOf(next.system()).cuts().thenCompose(Cuts::take))) {
         ShardSummary shard = LedgerNode.await(cut.summary(0, Optional.empty()));
@@ -217,7 +154,7 @@ class FollowingDatabaseTest {
       Stream.of("anna", "odd", "ben", "odd", "anna").forEach(cart -> next.pay(cart, 1));
       rename("away", "event_journal");
 
-      assertThat(afterRound(next).refused()).containsOnlyKeys("Cart|odd");
+      assertThat(next.afterRound().refused()).containsOnlyKeys("Cart|odd");
       assertThat(Shop.execute(url, "SELECT COUNT(*) FROM \"event_tag\"")).isEqualTo(4);
     }
   }
@@ -261,10 +198,10 @@ class FollowingDatabaseTest {
           .forEach(payment -> carts.subList(1, 3).forEach(cart -> next.pay(cart, 1)));
       // The adapter makes cents of these only in a replay, so their snapshot is wrong.
       IntStream.range(0, 7).forEach(payment -> next.payEuros("dropped", 1));
-      afterRound(next);
+      next.afterRound();
       mend(next, Mend.toEvent("Cart", 3), "before", "after", "undone");
       mend(next, Mend.dropSnapshots("Cart", Instant.EPOCH), "dropped");
-      afterRound(next);
+      next.afterRound();
       mend(next, Mend.undo("Cart"), "undone");
       next.pay("after", 100);
 

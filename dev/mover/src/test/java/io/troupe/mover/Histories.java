@@ -34,18 +34,11 @@ final class Histories {
   /** Makes changes of all kinds: also snapshots and deletions without a new event. */
   void change(LedgerNode node, int count) {
     for (int change = 0; change < count; change++) {
-      changeOne(node, /* needsEvent= */ false);
+      changeOne(node);
     }
   }
 
-  /** Makes only changes that a copy of the changes alone promises to find. */
-  void changeWithEvents(LedgerNode node, int count) {
-    for (int change = 0; change < count; change++) {
-      changeOne(node, /* needsEvent= */ true);
-    }
-  }
-
-  private synchronized void changeOne(LedgerNode node, boolean needsEvent) {
+  private synchronized void changeOne(LedgerNode node) {
     Kind kind = kinds.get(random.nextInt(kinds.size()));
     // Low numbers are the likelier, so some histories are long, and some begin late.
     String id = kind.id(random.nextInt(1 + random.nextInt(idsOfKind)));
@@ -57,7 +50,7 @@ final class Histories {
         return;
       }
     }
-    if (!kind.isClassic() || !isOld || needsEvent || random.nextBoolean()) {
+    if (!kind.isClassic() || !isOld || random.nextBoolean()) {
       for (int left = random.nextInt(kind == Kind.RETAINED ? 7 : 2); left >= 0; left--) {
         add(node, id, kind == Kind.CENTS && random.nextInt(3) == 0);
       }

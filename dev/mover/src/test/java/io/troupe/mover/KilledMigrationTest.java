@@ -2,30 +2,18 @@ package io.troupe.mover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.JvmGroup;
-import io.troupe.testkit.multijvm.JvmSpec;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,20 +27,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("postgres")
 class KilledMigrationTest {
   private static final int CARTS = 12;
-  private static final Pattern WORKER = Pattern.compile("node=Optional\\[(node-\\d)");
-
-  private final HttpClient http = HttpClient.newHttpClient();
-  private final List<Integer> ports = FreePorts.take(3);
 
   @TempDir Path directory;
   private String url;
+  private ShopCluster cluster;
   private JvmGroup nodes;
 
   @Test
   void all_states_and_totals_are_exact_there_and_back() throws IOException, SQLException {
     try (PostgresServer server = new PostgresServer();
-        JvmGroup group = nodesOn(server)) {
-      nodes = group;
+        ShopCluster started =
+            new ShopCluster(createDatabase(server), directory, /* isFirstHere= */ false)) {
+      cluster = started;
+      nodes = started.processes();
       Map<String, Long> carts = new TreeMap<>();
       try (ShopNode old = ShopNode.onDatabase(url)) {
         Shop.startProjection(old.system());
@@ -60,7 +47,7 @@ class KilledMigrationTest {
         payAll(7, cart -> carts.put(cart, old.pay(cart, 10)));
         untilAnswer("status", "phase=WAITING");
 
-        try (Connection lock = lockSnapshots()) { // holds the first copy up
+        try (Connection lock = lock("event_tag")) { // holds the triggers or the first copy up
           askWithoutWaiting("start");
           killWorkerAt("phase=COPYING");
           lock.rollback();
@@ -106,9 +93,7 @@ class KilledMigrationTest {
         lock.rollback();
       }
       untilAnswer("rollback", "phase=ROLLED_BACK");
-      String statements = ask("statements");
       nodes.killAll();
-      statements.lines().forEach(statement -> Shop.execute(url, statement));
 
       try (ShopNode old = ShopNode.onDatabase(url)) {
         Shop.startProjection(old.system());
@@ -120,37 +105,9 @@ class KilledMigrationTest {
     }
   }
 
-  private JvmGroup nodesOn(PostgresServer server) throws IOException {
+  private String createDatabase(PostgresServer server) {
     url = server.create("shop");
-    List<Integer> artery = FreePorts.take(3);
-    String seeds =
-        artery.stream()
-            .map(port -> "\"pekko://shop@127.0.0.1:" + port + "\"")
-            .collect(Collectors.joining(", "));
-    List<JvmSpec> specs = new ArrayList<>();
-    for (int node = 0; node < 3; node++) {
-      String name = "node-" + node;
-      Path settings = directory.resolve(name + ".conf");
-      Files.writeString(
-          settings,
-          Shop.settings(url)
-              + """
-              include required(classpath("troupe-switch.conf"))
-              troupe { node-id = %s, data-dir = "%s" }
-              troupe.sharding { founding-nodes = [node-0, node-1, node-2], shards = 5, switch.replaces = jdbc }
-              pekko { remote.artery.canonical.port = %d, cluster.seed-nodes = [%s] }
-              """
-                  .formatted(name, directory.resolve(name), artery.get(node), seeds));
-      specs.add(
-          JvmSpec.of(name, ShopProcess.class, Path.of("target/migration-" + name + ".log"))
-              .withArguments(settings.toString(), ports.get(node).toString())
-              .withOptions(
-                  "-Xmx512m",
-                  "-XX:TieredStopAtLevel=1",
-                  "-XX:+UseSerialGC",
-                  "-Dlogback.configurationFile=logback-process.xml"));
-    }
-    return JvmGroup.of(specs);
+    return url;
   }
 
   private Connection lockSnapshots() throws SQLException {
@@ -168,19 +125,14 @@ class KilledMigrationTest {
 
   /** Kills the worker once the status has a text, waits for its successor, and starts it again. */
   private void killWorkerAt(String text) {
-    String worker = workerIn(untilAnswer("status", text));
+    String worker = ShopCluster.workerIn(untilAnswer("status", text));
     nodes.member(worker).kill();
     Waiting.until(
         "another node works",
-        () -> workerIn(ask("status")),
+        () -> ShopCluster.workerIn(ask("status")),
         next -> !next.isEmpty() && !next.equals(worker));
     nodes.member(worker).start();
-    Waiting.until(worker + " is back", () -> Waiting.get(ask(worker, "status")).contains("phase="));
-  }
-
-  private static String workerIn(String status) {
-    Matcher worker = WORKER.matcher(status);
-    return worker.find() ? worker.group(1) : "";
+    cluster.awaitAnswerOf(worker);
   }
 
   private static void payAll(int times, Consumer<String> pay) {
@@ -206,19 +158,10 @@ class KilledMigrationTest {
   }
 
   private void askWithoutWaiting(String path) {
-    var unused = ask(nodes.alive().get(0).name(), path);
+    var unused = cluster.ask(nodes.alive().get(0).name(), path);
   }
 
   private String ask(String path) {
-    return Waiting.get(ask(nodes.alive().get(0).name(), path));
-  }
-
-  private CompletionStage<String> ask(String node, String path) {
-    URI uri =
-        URI.create(
-            "http://127.0.0.1:%d/%s"
-                .formatted(ports.get(Integer.parseInt(node.substring("node-".length()))), path));
-    return http.sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
-        .handle((response, failure) -> failure == null ? response.body() : "no answer");
+    return Waiting.get(cluster.ask(nodes.alive().get(0).name(), path));
   }
 }

@@ -11,9 +11,6 @@ import io.troupe.sharding.Migration;
 import io.troupe.sharding.Migration.Option;
 import io.troupe.sharding.Migration.Phase;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.internal.migration.tables.StateTable;
-import io.troupe.sharding.internal.migration.tables.Tables;
-import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.Waiting;
 import java.net.URI;
@@ -58,7 +55,7 @@ class MigrationRefusalsTest {
     String nowhere = "jdbc:postgresql://127.0.0.1:" + FreePorts.take(1).get(0) + "/shop";
     try (ShopNode next = ShopNode.onTroupe(nowhere, data)) {
       assertThat(refusal(next.admin().startMigration(progress -> {})))
-          .contains("the database of jdbc-durable-state-store cannot be reached");
+          .contains("the database of jdbc-journal cannot be reached");
       assertThat(next.migration().phase()).isEqualTo(Phase.WAITING);
     }
     try (ShopNode next =
@@ -126,22 +123,6 @@ class MigrationRefusalsTest {
   }
 
   @Test
-  void a_state_that_is_written_between_the_check_and_the_copy_is_not_overwritten() {
-    try (ShopNode old = ShopNode.onDatabase(url);
-        Tables tables = new Tables(old.system().classicSystem(), BothStores.DATABASE)) {
-      StateTable states = tables.states(Tables.Use.WRITING).orElseThrow();
-      old.ledgers().add(STATE, 1);
-      long checked = states.lastOffset();
-      StateRecord ours = states.read(STATE).orElseThrow().toBuilder().setRevision(9).build();
-      old.ledgers().add(STATE, 2);
-
-      assertThat(states.save(STATE, ours, checked)).isFalse();
-      assertThat(states.read(STATE).orElseThrow().getRevision()).isEqualTo(2);
-      assertThat(states.save(STATE, ours, states.lastOffset())).isTrue();
-    }
-  }
-
-  @Test
   void a_cutover_waits_for_the_old_cluster_its_projections_and_equal_states() {
     try (ShopNode old = ShopNode.onDatabase(url);
         ShopNode next = ShopNode.onTroupe(url, data)) {
@@ -159,7 +140,7 @@ class MigrationRefusalsTest {
       assertThat(verified.verification().orElseThrow().findings()).containsOnlyKeys("Cart|moody");
       assertThat(refusal(next.cutOver())).contains("has not found all entities the same");
       assertThat(refusal(next.cutOver(Option.UNVERIFIED)))
-          .contains("the worker carts of the projection totals is at offset 1 of 2");
+          .contains("the worker totals/carts: it has not handled the events after offset 1");
 
       CompletionStage<AdminResult<Migration>> early =
           next.cutOver(Option.UNVERIFIED, Option.LEAVE_PROJECTIONS);
@@ -168,7 +149,6 @@ class MigrationRefusalsTest {
         cents = old.pay("anna", 1);
       }
       assertThat(refusal(early)).contains("still changes");
-      assertThat(refusal(next.rollBack())).contains("the database is unchanged");
 
       done(next.cutOver(Option.UNVERIFIED, Option.LEAVE_PROJECTIONS));
       assertThat(next.cents("anna")).isEqualTo(cents);
@@ -183,24 +163,28 @@ class MigrationRefusalsTest {
     try (ShopNode old = ShopNode.onDatabase(url)) {
       old.pay("anna", 1);
     }
-    List<String> statements;
-    try (ShopNode first = ShopNode.onTroupe(url, data.resolve("first"))) {
-      first.start();
-      done(first.cutOver(Option.UNVERIFIED));
-      Shop.startProjection(first.system());
-      Waiting.until("the projection has caught up", () -> Shop.total(url) == 1);
-      statements = done(first.rollBack()).statements();
+    try (ShopNode first = ShopNode.onTroupe(url, data.resolve("first")).moveIn()) {
+      first.pay("anna", 2);
+      Shop.execute(
+          url,
+          "INSERT INTO \"pekko_projection_offset_store\" VALUES ('totals', 'carts',"
+              + " '2000000000000', 'SEQ', FALSE, 0)");
+      assertThat(done(first.rollBack(Option.LEAVE_PROJECTIONS)).warnings())
+          .singleElement()
+          .asString()
+          .contains("totals/carts", "set its offset yourself");
     }
+
     try (ShopNode second = ShopNode.onTroupe(url, data.resolve("second"))) {
       second.start();
       assertThat(refusal(second.cutOver(Option.UNVERIFIED)))
-          .contains("the worker carts of the projection totals", "of an earlier store");
+          .contains("the worker totals/carts", "of an earlier store");
 
-      statements.forEach(statement -> Shop.execute(url, statement));
+      Shop.execute(url, "UPDATE \"pekko_projection_offset_store\" SET \"current_offset\" = '2'");
       done(second.cutOver(Option.UNVERIFIED));
       Shop.startProjection(second.system());
       second.pay("anna", 10);
-      Waiting.until("each event counts once", () -> Shop.total(url) == 11);
+      Waiting.until("only the new event counts", () -> Shop.total(url) == 10);
     }
   }
 
@@ -231,21 +215,20 @@ class MigrationRefusalsTest {
   }
 
   @Test
-  void the_writes_of_an_old_cluster_after_the_cutover_are_named_and_kept() throws SQLException {
+  void without_triggers_the_events_of_an_old_cluster_after_the_cutover_are_named_and_kept()
+      throws SQLException {
     try (ShopNode old = ShopNode.onDatabase(url);
         ShopNode next = ShopNode.onTroupe(url, data)) {
       old.pay("anna", 1);
-      old.ledgers().add(STATE, 1);
-      next.start();
+      done(next.admin().startMigration(List.of(), Set.of(Option.NO_TRIGGERS), _ -> {}));
       done(next.cutOver(Option.UNVERIFIED));
 
       old.pay("anna", 1);
       old.pay("only-old", 1);
-      old.ledgers().add(STATE, 2);
+      old.ledgers().add(STATE, 1);
       Map<String, String> rows = rowsOfDatabase();
       next.pay("anna", 1); // the same bytes under the same number
       next.pay("anna", 1);
-      next.ledgers().add(STATE, 3, 4);
       next.awaitFinding("database-differs");
 
       assertThat(refusal(next.rollBack())).contains("refused (3)");
@@ -261,7 +244,7 @@ class MigrationRefusalsTest {
       Shop.execute(url, "DELETE FROM \"durable_state\"");
       Migration repaired = next.verify();
       assertThat(repaired.refused()).isEmpty();
-      assertThat(repaired.verification().orElseThrow().same()).isEqualTo(2);
+      assertThat(repaired.verification().orElseThrow().same()).isEqualTo(1);
       assertThat(done(next.admin().completeMigration(Set.of())).phase()).isEqualTo(Phase.COMPLETE);
       assertThat(refusal(next.rollBack())).contains("is complete");
     }
@@ -312,7 +295,7 @@ class MigrationRefusalsTest {
               + first
               + "', 'SEQ', FALSE, 0)");
       assertThat(refusal(next.rollBack(Option.LEAVE_SENDS_AND_TIMERS)))
-          .contains("the worker k of the projection totals");
+          .contains("the worker totals/k");
       assertThat(next.pay("anna", 1)).as("a refused rollback lifts its seal").isEqualTo(2);
 
       long last =
@@ -323,7 +306,12 @@ class MigrationRefusalsTest {
       Shop.execute(
           url, "UPDATE \"pekko_projection_offset_store\" SET \"current_offset\" = '" + last + "'");
       Migration back = done(next.rollBack(Option.LEAVE_SENDS_AND_TIMERS));
-      assertThat(back.statements()).singleElement().asString().contains("= '3' WHERE");
+      assertThat(
+              Shop.execute(
+                  url,
+                  "SELECT CAST(\"current_offset\" AS BIGINT) FROM"
+                      + " \"pekko_projection_offset_store\""))
+          .isEqualTo(3);
       assertThat(back.offsets()).isEqualTo(Map.of(Shop.TAG, "3"));
     }
   }
@@ -331,13 +319,18 @@ class MigrationRefusalsTest {
   @Test
   void an_erasure_is_refused_until_the_migration_is_complete() {
     try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
       old.pay("ben", 1);
     }
     try (ShopNode next = ShopNode.onTroupe(url, data)) {
       next.start();
       assertThat(refusal(next.admin().erase("Cart", "ben", progress -> {})))
           .contains("would copy the entity again");
+      Shop.execute(url, "DELETE FROM \"event_journal\" WHERE \"persistence_id\" = 'Cart|anna'");
+      next.start();
+      done(next.admin().erase("Cart", "anna", progress -> {}));
       done(next.cutOver(Option.UNVERIFIED));
+      assertThat(next.cents("anna")).isZero();
       assertThat(refusal(next.admin().erase("Cart", "ben", progress -> {})))
           .contains("the database would keep the entity", "troupe migrate complete");
       assertThat(next.cents("ben")).isEqualTo(1);

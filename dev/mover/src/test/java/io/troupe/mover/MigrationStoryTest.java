@@ -15,7 +15,6 @@ import io.troupe.sharding.Rehearsal;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -159,11 +158,7 @@ class MigrationStoryTest {
   void the_store_opens_without_a_restart_and_with_what_came_without_an_event() {
     String purging = Kind.PURGING.id("a");
     old.ledgers().add(purging, 4);
-    Instant added = Instant.now();
-    Waiting.until(
-        "the store has the event",
-        next::migration,
-        now -> Instant.now().minus(now.lag().orElseThrow()).isAfter(added.plusMillis(100)));
+    next.start(); // copies the event
     old.ledgers().run(purging, Action.SAVE_SNAPSHOT);
     ledgers.put(purging, old.ledgers().recover(purging));
     old.close();
@@ -232,9 +227,9 @@ class MigrationStoryTest {
     assertThatThrownBy(() -> await(Shop.ask(next.system(), "carla", 1000, Duration.ofSeconds(1))))
         .isInstanceOf(CompletionException.class);
     assertThat(next.admin().readiness().isYes()).isFalse();
-    assertThat(done(next.rollBack()).statements()).hasSize(1).isEqualTo(back.statements());
+    assertThat(done(next.rollBack())).isEqualTo(back);
+    assertThat(back.statements()).isEmpty();
     next.close();
-    back.statements().forEach(statement -> Shop.execute(url, statement));
     old = ShopNode.onDatabase(url);
     Shop.startProjection(old.system());
     assertThat(old.pay("carla", 1)).isEqualTo(16);

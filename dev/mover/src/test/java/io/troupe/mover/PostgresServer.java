@@ -36,8 +36,7 @@ final class PostgresServer implements AutoCloseable {
     }
     this.directory = run("mktemp", "-d", "-t", "bank-postgres-XXXXXX").strip();
     run(programs + "/initdb", "-D", directory, "-U", "bank", "-A", "trust", "-E", "UTF8", "-N");
-    String options = "-h 127.0.0.1 -p " + port + " -k " + directory;
-    run(programs + "/pg_ctl", "start", "-D", directory, "-l", directory + "/log", "-o", options);
+    start();
   }
 
   /** Makes an empty database, and returns its URL. */
@@ -65,6 +64,38 @@ final class PostgresServer implements AutoCloseable {
     run(programs + "/pg_ctl", "restart", "-D", directory, "-l", directory + "/log", "-m", "fast");
   }
 
+  /**
+   * Takes a copy of all databases while they run, as a standby that then falls behind would have.
+   */
+  void takeCopy() {
+    run("rm", "-rf", directory + "-copy");
+    run(
+        programs + "/pg_basebackup",
+        "-h",
+        "127.0.0.1",
+        "-p",
+        port,
+        "-U",
+        "bank",
+        "-D",
+        directory + "-copy",
+        "-c",
+        "fast",
+        "-N");
+  }
+
+  /** Ends the server without a checkpoint, and starts it on the last copy, as a failover does. */
+  void goBack() {
+    run(programs + "/pg_ctl", "stop", "-D", directory, "-m", "immediate");
+    run("sh", "-c", "rm -r \"$0\" && cp -a \"$0-copy\" \"$0\" && rm -f \"$0\"/.s.*", directory);
+    start();
+  }
+
+  private void start() {
+    String options = "-h 127.0.0.1 -p " + port + " -k " + directory + " -c fsync=off";
+    run(programs + "/pg_ctl", "start", "-D", directory, "-l", directory + "/log", "-o", options);
+  }
+
   private static String run(String... command) {
     List<String> all = new ArrayList<>(List.of(command));
     if (System.getProperty("user.name").equals("root")) {
@@ -86,6 +117,6 @@ final class PostgresServer implements AutoCloseable {
   @Override
   public void close() {
     run(programs + "/pg_ctl", "stop", "-D", directory, "-m", "immediate");
-    run("rm", "-r", directory);
+    run("rm", "-rf", directory, directory + "-copy");
   }
 }

@@ -67,7 +67,7 @@ class R2dbcTablesTest {
       }
       """;
 
-  /** The plugin's columns, but for the slice, which follows from the id. */
+  /** The plugin's columns. No reader needs the true slice. */
   private static final String TABLES =
       """
       create schema app;
@@ -75,7 +75,8 @@ class R2dbcTablesTest {
       create table event_journal (entity_type text, persistence_id text, seq_nr bigint,
         db_timestamp timestamptz, event_ser_id int, event_ser_manifest text, event_payload bytea,
         deleted boolean, writer text, adapter_manifest text, tags text array,
-        meta_ser_id int, meta_ser_manifest text, meta_payload bytea, primary key (persistence_id, seq_nr));
+        meta_ser_id int, meta_ser_manifest text, meta_payload bytea, slice int default 0,
+        primary key (persistence_id, seq_nr));
       create table snapshot (entity_type text, persistence_id text primary key, seq_nr bigint,
         write_timestamp bigint, ser_id int, ser_manifest text, snapshot bytea,
         meta_ser_id int, meta_ser_manifest text, meta_payload bytea);
@@ -160,9 +161,9 @@ class R2dbcTablesTest {
 
     Instant last = Instant.now().truncatedTo(ChronoUnit.MICROS);
     add("anna", 3, last, 4);
-    assertEquals(1, stores.copyIn(R2DBC.onlyChanges()).events());
+    assertEquals(1, stores.copyIn(R2DBC).events());
     add("carla", 1, last.minusSeconds(1), 5); // its transaction has begun earlier
-    assertEquals(1, stores.copyIn(R2DBC.onlyChanges()).events());
+    assertEquals(1, stores.copyIn(R2DBC).events());
     assertEquals(4, stores.troupe().add("CENTS|anna", 6));
 
     TimestampOffset caughtUp = Offset.timestamp(last);
@@ -198,7 +199,7 @@ class R2dbcTablesTest {
     stores.execute(
         """
         create table projection_timestamp_offset_store (projection_name text, projection_key text,
-          persistence_id text, seq_nr bigint, timestamp_offset timestamptz)
+          persistence_id text, seq_nr bigint, timestamp_offset timestamptz, slice int default 0)
         """);
     Instant last = START.plusSeconds(600);
     add("forgotten", 1, START, 1);
@@ -219,7 +220,7 @@ class R2dbcTablesTest {
     assertEquals(List.of(), bySlices(Offset.timestamp(last.plusSeconds(1))));
 
     handle("berta", 1, last.minusSeconds(1));
-    assertEquals(List.of(), stores.copyIn(R2DBC.onlyChanges()).warnings());
+    assertEquals(List.of(), stores.copyIn(R2DBC).warnings());
     assertEquals(List.of(), bySlices(Offset.timestamp(last)));
   }
 

@@ -83,11 +83,11 @@ final class SeededMove {
 
   private void movePioneersIn() throws SQLException, IOException {
     CopySource source = DATABASE.withTypes(List.of(Kind.PIONEER.name()));
-    for (CopySource round : List.of(source, source.onlyChanges())) {
+    for (int round = 0; round < 2; round++) {
       pioneers.change(stores.database(), 5);
       histories.change(stores.database(), 5);
       ofPioneers.catchUp(stores.database());
-      stores.copyIn(round);
+      stores.copyIn(source);
     }
     assertSameBytes(List.of(Kind.PIONEER), "after the first type has moved in");
   }
@@ -130,13 +130,12 @@ final class SeededMove {
         stopTroupeAt(STOPS.get(round - 1));
       }
       whileChanging(database, progress -> stores.admin().copyFrom(rest, progress));
-      whileChanging(database, progress -> stores.admin().copyFrom(rest.onlyChanges(), progress));
       stores.copyIn(rest);
       assertSameStates("after round " + round + " of the way in");
     }
-    histories.changeWithEvents(database, CHANGES);
+    histories.change(database, CHANGES);
     catchUp(database);
-    stores.copyIn(rest.onlyChanges());
+    stores.copyIn(rest);
     assertSameStates("at the switch to Troupe");
     assertNothingCopied(stores.copyIn(rest));
   }

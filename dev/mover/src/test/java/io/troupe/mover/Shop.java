@@ -5,6 +5,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -68,7 +70,7 @@ final class Shop {
 
   /** Returns the settings of the service on a database. */
   static String settings(String url) {
-    boolean isH2 = url.startsWith("jdbc:h2");
+    List<String> product = BothStores.PRODUCTS.get(url.split(":", 3)[1]);
     return """
     shop.url = "%1$s"
     pekko {
@@ -99,19 +101,18 @@ final class Shop {
       journal-sequence-retrieval { query-delay = 50ms, max-tries = 20, ask-timeout = 30s }
     }
     """
-        .formatted(
-            url,
-            isH2 ? "H2" : "Postgres",
-            isH2 ? "org.h2.Driver" : "org.postgresql.Driver",
-            isH2 ? "h2" : "postgres");
+        .formatted(url, product.get(0), product.get(1), product.get(0).toLowerCase(Locale.ROOT));
   }
 
+  /** Not all statements of the plugins can be repeated on each database. */
   static void createTables(ActorSystem<?> system) {
-    LedgerNode.await(SchemaUtils.createIfNotExists(system));
-    LedgerNode.await(JdbcProjection.createTablesIfNotExists(() -> Session.of(system), system));
     String url = system.settings().config().getString("shop.url");
     execute(url, "CREATE TABLE IF NOT EXISTS totals (cents BIGINT)");
-    execute(url, "INSERT INTO totals SELECT 0 WHERE NOT EXISTS (SELECT 1 FROM totals)");
+    if (execute(url, "SELECT COUNT(*) FROM totals") == 0) {
+      LedgerNode.await(SchemaUtils.createIfNotExists(system));
+      LedgerNode.await(JdbcProjection.createTablesIfNotExists(() -> Session.of(system), system));
+      execute(url, "INSERT INTO totals VALUES (0)");
+    }
   }
 
   static void startCarts(ActorSystem<?> system) {
@@ -179,7 +180,9 @@ final class Shop {
 
     @Override
     public String journalPluginId() {
-      return id.startsWith("named") ? "jdbc-journal" : "";
+      return id.startsWith("named")
+          ? "jdbc-journal"
+          : id.startsWith("second") ? "second-journal" : "";
     }
 
     @Override

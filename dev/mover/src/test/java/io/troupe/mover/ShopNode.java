@@ -12,6 +12,7 @@ import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -28,7 +29,11 @@ record ShopNode(ActorTestKit kit) implements AutoCloseable {
 
   /** Starts the old cluster, without its projection. */
   static ShopNode onDatabase(String url) {
-    ShopNode node = start(Shop.settings(url));
+    return onDatabase(url, "");
+  }
+
+  static ShopNode onDatabase(String url, String more) {
+    ShopNode node = start(Shop.settings(url) + more);
     Shop.createTables(node.system());
     Shop.startCarts(node.system());
     return node;
@@ -49,12 +54,17 @@ record ShopNode(ActorTestKit kit) implements AutoCloseable {
 
   /** Starts a node with the key, and with its carts. */
   static ShopNode onTroupe(String url, Path data) {
-    ShopNode node = switched(url, data, KEY);
+    return onTroupe(url, data, "");
+  }
+
+  static ShopNode onTroupe(String url, Path data, String more) {
+    ShopNode node = switched(url, data, KEY + more);
     Shop.startCarts(node.system());
     return node;
   }
 
-  private static ShopNode start(String settings) {
+  /** Starts a node, which joins itself unless the settings have seed nodes. */
+  static ShopNode start(String settings) {
     String ledgers =
         Ledgers.SERIALIZERS
             + "jdbc-journal "
@@ -66,7 +76,9 @@ record ShopNode(ActorTestKit kit) implements AutoCloseable {
         ActorTestKit.create(
             "shop", ConfigFactory.load(ConfigFactory.parseString(ledgers + settings)));
     Cluster cluster = Cluster.get(kit.system());
-    cluster.manager().tell(Join.create(cluster.selfMember().address()));
+    if (!settings.contains("seed-nodes")) {
+      cluster.manager().tell(Join.create(cluster.selfMember().address()));
+    }
     return new ShopNode(kit);
   }
 
@@ -103,6 +115,21 @@ record ShopNode(ActorTestKit kit) implements AutoCloseable {
 
   Migration start() {
     return done(admin().startMigration(progress -> {}));
+  }
+
+  /** Starts the migration, and cuts over without a verification. */
+  ShopNode moveIn() {
+    start();
+    done(cutOver(Migration.Option.UNVERIFIED));
+    return this;
+  }
+
+  /** Returns when a round that has begun after this call has ended. */
+  Migration afterRound() {
+    Instant from = Instant.now().plusMillis(100);
+    Waiting.until(
+        "a round", () -> Instant.now().minus(migration().lag().orElseThrow()), from::isBefore);
+    return migration();
   }
 
   Migration verify() {

@@ -4,18 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ShardingAdmin;
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * One node of the {@link Shop} in a JVM of its own, with a port on which a test pays and migrates.
@@ -25,11 +25,8 @@ final class ShopProcess {
 
   /** Takes the file with the settings, and the port. */
   public static void main(String[] arguments) throws IOException {
-    ActorSystem<Void> system =
-        ActorSystem.create(
-            Behaviors.empty(),
-            "shop",
-            ConfigFactory.load(ConfigFactory.parseFile(new File(arguments[0]))));
+    ShopNode node = ShopNode.start(Files.readString(Path.of(arguments[0])));
+    ActorSystem<Void> system = node.system();
     Shop.startCarts(system);
     Shop.startProjection(system);
     HttpServer server =
@@ -51,8 +48,11 @@ final class ShopProcess {
           case "verify" -> admin.verifyMigration(progress -> {});
           case "cutover" -> admin.cutOver(Set.of(), progress -> {});
           case "rollback" -> admin.rollBack(Set.of(), progress -> {});
-          case "statements" ->
-              admin.migration().thenApply(now -> String.join("\n", now.statements()));
+          case "threads" ->
+              CompletableFuture.completedStage(
+                  Thread.getAllStackTraces().keySet().stream()
+                      .filter(it -> it.getName().equals("troupe-job"))
+                      .count());
           default -> admin.migration();
         };
     byte[] body =

@@ -94,7 +94,7 @@ class SpellingsTest {
                   .formatted(table, id));
         }
       }
-      assertEquals(7, stores.copyIn(EVENTS.onlyChanges()).events());
+      assertEquals(7, stores.copyIn(EVENTS).events());
       assertEquals(new Ledger("2 2 ", 2, 0), stores.troupe().recover("CENTS|anna"));
       assertEquals(6, stores.troupe().currentEvents("even", Offset.noOffset()).size());
       assertRefuses(in(stores, EVENTS.withIds(List.of("CENTS|dora"))), "CENTS|dora");
@@ -109,25 +109,25 @@ class SpellingsTest {
       stores.copyIn(EVENTS);
 
       stores.database().add("CENTS|anna", 3);
-      Copied changes = in(stores, EVENTS.onlyChanges());
+      Copied changes = in(stores, EVENTS);
       assertRefuses(changes, "CENTS|Anna", "CENTS|anna");
       assertEquals(0, changes.events());
 
       stores.execute(
           "update event_journal set persistence_id = 'CENTS|Anna' where persistence_id ="
               + " 'CENTS|anna'");
-      assertEquals(1, stores.copyIn(EVENTS.onlyChanges()).events());
+      assertEquals(1, stores.copyIn(EVENTS).events());
 
       // No row with the first spelling is left.
       stores.database().add("PURGING|berta", 4);
       stores.database().run("PURGING|berta", Action.SAVE_SNAPSHOT);
       for (int round = 0; round < 2; round++) {
-        changes = in(stores, EVENTS.onlyChanges());
+        changes = in(stores, EVENTS);
         assertRefuses(changes, "PURGING|Berta");
         assertSays("stores it as \"PURGING|berta\"", changes.refused());
       }
       LedgerNode.await(stores.admin().erase("PURGING", "Berta", step -> {}));
-      stores.copyIn(EVENTS.onlyChanges());
+      stores.copyIn(EVENTS);
       assertEquals("2 4 ", stores.troupe().recover("PURGING|berta").amounts());
     }
   }
@@ -148,9 +148,7 @@ class SpellingsTest {
       stores.database().add("CENTS|anna", 5);
       stores.execute("update event_tag set tag = 'Most' where tag = 'most' and event_id = 3");
 
-      for (CopySource source : List.of(EVENTS, EVENTS.onlyChanges())) {
-        assertSays("\"Most\" and \"most\"", refusal(stores.admin().copyFrom(source, step -> {})));
-      }
+      assertSays("\"Most\" and \"most\"", refusal(stores.admin().copyFrom(EVENTS, step -> {})));
       stores.execute("update event_tag set tag = 'Most' where tag = 'most'");
       assertSays(
           "\"Most\" and \"most\"", refusal(stores.admin().copyTo(EVENTS, false, step -> {})));

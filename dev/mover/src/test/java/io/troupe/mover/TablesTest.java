@@ -16,6 +16,7 @@ import io.troupe.mover.Ledgers.Kind;
 import io.troupe.mover.Ledgers.Ledger;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.internal.migration.tables.OrderedEventTable;
 import io.troupe.sharding.internal.migration.tables.Tables;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ class TablesTest {
   void an_interrupted_job_closes_its_pool_without_a_warning_and_stays_interrupted() {
     try (BothStores stores = new BothStores(SERVER.postgres(), directory)) {
       Tables tables = new Tables(stores.troupe().system().classicSystem(), DATABASE);
-      assertEquals(0, tables.orderedEvents().orElseThrow().lastOrdering());
+      assertEquals(0, tables.all(OrderedEventTable.class).getFirst().lastOrdering());
 
       Logger pool = (Logger) LoggerFactory.getLogger("com.zaxxer.hikari");
       ListAppender<ILoggingEvent> warnings = new ListAppender<>();
@@ -213,7 +214,7 @@ class TablesTest {
   }
 
   @Test
-  void an_event_that_commits_after_a_later_one_is_among_the_changes() throws Exception {
+  void an_event_that_commits_after_a_later_one_comes_with_the_next_copy() throws Exception {
     try (BothStores stores = new BothStores(SERVER.postgres(), directory);
         Connection slow = stores.connect()) {
       stores.database().add(ANNA, 1);
@@ -221,11 +222,11 @@ class TablesTest {
       insert(slow, "Note|slow", 1, 4, "", new byte[] {1});
       stores.database().add(ANNA, 2);
       assertEquals(2, stores.copyIn(DATABASE).events());
-      assertEquals(0, stores.copyIn(DATABASE.onlyChanges()).events());
+      assertEquals(0, stores.copyIn(DATABASE).events());
 
       slow.commit();
 
-      assertEquals(1, stores.copyIn(DATABASE.onlyChanges()).events());
+      assertEquals(1, stores.copyIn(DATABASE).events());
       assertEquals(stores.bytesOfDatabase(), stores.bytesOfTroupe());
     }
   }

@@ -110,9 +110,9 @@ class TypeByTypeTest {
     assertEquals(List.of(2L, 2L), List.of(count("Cart", false), count("Order", true)));
 
     // How far the carts are copied says nothing of the orders.
-    assertEquals(2, stores.copyIn(only("Order").onlyChanges()).events());
+    assertEquals(2, stores.copyIn(only("Order")).events());
     assertEquals(List.of(3L, 3L), List.of(count("Cart", false), count("Order", true)));
-    assertEquals(List.of(), stores.copyIn(only("Order").onlyChanges()).warnings());
+    assertEquals(List.of(), stores.copyIn(only("Order")).warnings());
     stores.restartTroupe();
     assertEquals(List.of(4L, 4L), List.of(count("Cart", false), count("Order", false)));
 
@@ -136,7 +136,6 @@ class TypeByTypeTest {
     stores.database().add(Kind.HALVES.id("anna"), 13);
 
     assertRefusedBothWays(only("CENTS"), "\"most\" (of \"CENTS\" and \"HALVES\")");
-    assertRefusedBothWays(only("CENTS").onlyChanges(), "\"most\"");
 
     // Only Troupe knows that the first type has the tag "even".
     stores.troupe().add(Kind.CENTS.id("anna"), 12);

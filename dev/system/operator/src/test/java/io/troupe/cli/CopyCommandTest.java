@@ -73,7 +73,6 @@ class CopyCommandTest {
         "--from j --snapshot-store s       | {'journal':'j','snapshotStore':'s'}",
         "--from --state-store d            | {'stateStore':'d'}",
         "--state-store d --from            | {'stateStore':'d'}",
-        "--from j --no-tags --changes      | {'journal':'j','tags':[],'changes':true}",
         "--from j --tag a,b --tag c        | {'journal':'j','tags':['a,b','c']}",
         "--from j --leave-unlisted-ids     | {'journal':'j','leaveUnlistedIds':true}",
         "--from j --type A --split-tag t   | {'journal':'j','types':['A'],'splitTags':['t']}",
@@ -98,9 +97,7 @@ class CopyCommandTest {
         "--from j --tag a --no-tags          | either --no-tags or --tag",
         "--from j --tag=                     | is empty",
         "--from j --ids no-such-file         | does not exist",
-        "--journal j --split-tag t           | name them with --type",
-        "--journal j --follow                | --follow is for a copy into Troupe",
-        "--state-store d --changes           | --changes is for a copy into Troupe"
+        "--journal j --split-tag t           | name them with --type"
       })
   void options_that_do_not_fit_together_send_nothing(String options, String words) {
     assertThat(run("copy " + options).failed(2)).contains(words);
@@ -150,55 +147,6 @@ class CopyCommandTest {
     assertThat(node.requests()).allMatch(request -> request.length() < 64 << 10);
     assertThat(sentTo("/copy-from/ids").stream().skip(1)).allMatch(part -> part.has("idList"));
     assertThat(sentTo("/copy-from")).containsExactly(json("{'journal':'old','idList':'l1'}"));
-  }
-
-  @Test
-  void following_copies_all_and_then_changes_through_an_outage_until_a_round_is_refused()
-      throws IOException {
-    node.on("/copy-from", 202, done("'events':7,'warnings':['slow'],'refused':{'A|a':'unfit'}"))
-        .on(
-            "/copy-from",
-            202,
-            "{'id':'j2','state':'refused','message':'cannot copy: the database is away'}")
-        .on("/copy-from", 202, done("'events':2,'warnings':['slow']"))
-        .on("/copy-from", 202, "{'id':'j4','state':'refused','message':'a tag is shared'}");
-
-    Ran ran = run("copy --from j --follow");
-
-    assertThat(ran.failed(1)).contains("a tag is shared");
-    assertThat(ran.out())
-        .containsOnlyOnce("slow")
-        .contains("A|a: unfit", "the database is away", "round 2 (events 2)")
-        .containsPattern("round 1 \\(events 7\\) in .* s, refused 1");
-    assertThat(sentTo("/copy-from").stream().map(body -> body.has("changes")))
-        .containsExactly(false, true, true, true);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"cannot be reached, 1", "has gone away, 2"})
-  void following_repeats_its_first_round_only_if_the_database_had_answered(String words, int rounds)
-      throws IOException {
-    node.on(
-            "/copy-from",
-            202,
-            "{'id':'j1','state':'refused','message':'cannot copy: the database of j %s: no socket'}"
-                .formatted(words))
-        .on("/copy-from", 202, "{'id':'j2','state':'refused','message':'a tag is shared'}");
-
-    run("copy --from j --follow").failed(1);
-
-    assertThat(sentTo("/copy-from")).hasSize(rounds).noneMatch(body -> body.has("changes"));
-  }
-
-  @Test
-  void a_copy_waits_for_the_round_of_an_interrupted_command() {
-    node.on("/jobs", 200, "[{'id':'j0','kind':'copy-from','state':'running'}]")
-        .on("/jobs/j0", 200, "{'id':'j0','state':'running'}")
-        .on("/jobs/j0", 200, done("'events':3"))
-        .on("/copy-from", 202, done("'events':1"));
-
-    assertThat(run("copy --from j --changes").done()).contains("job j0", "copied (events 1)");
-    assertThat(node.requests()).hasSize(4).last().asString().startsWith("POST");
   }
 
   @Test

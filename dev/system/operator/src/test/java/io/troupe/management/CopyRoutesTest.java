@@ -131,7 +131,7 @@ class CopyRoutesTest {
     try (Rig own = nodeWithJournalIn("allowed")) {
       ManagementClient next = new ManagementClient(own.system());
       JsonNode in = copyFrom(next, "{" + journal + ",'tags':['notes']}");
-      JsonNode again = copyFrom(next, "{" + journal + ",'tags':['notes'],'changes':true}");
+      JsonNode again = copyFrom(next, "{" + journal + ",'tags':['notes']}");
 
       assertThat(in.at("/result/events").asInt()).as("%s", in).isEqualTo(2);
       assertThat(again.at("/result/events").asText()).as("%s", again).isEqualTo("0");

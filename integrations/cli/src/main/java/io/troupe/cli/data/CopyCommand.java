@@ -1,15 +1,14 @@
 package io.troupe.cli.data;
 
-import java.nio.charset.StandardCharsets;
-
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.troupe.cli.client.NodeClient;
 import io.troupe.cli.client.ConnectionOptions;
 import io.troupe.cli.client.Job;
+import io.troupe.cli.client.NodeClient;
 import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,12 +40,7 @@ public final class CopyCommand implements Callable<Integer> {
   private static final int PART_BYTES = 32 << 10;
 
   private static final List<String> ONLY_WITH_FROM =
-      List.of(
-          "--read-journal",
-          "--tag",
-          "--no-tags",
-          "--ids",
-          "--leave-unlisted-ids");
+      List.of("--read-journal", "--tag", "--no-tags", "--ids", "--leave-unlisted-ids");
   private static final List<String> NOT_WITH_FROM =
       List.of("--journal", "--leave-sends-and-timers");
 
@@ -132,7 +126,6 @@ public final class CopyCommand implements Callable<Integer> {
       description = "With --from: copy without --ids, although the source is known to hide ids.")
   private boolean leavesUnlistedIds;
 
-
   @Override
   public Integer call() throws CommandFailure {
     try (Printer out = new Printer(spec)) {
@@ -188,14 +181,18 @@ public final class CopyCommand implements Callable<Integer> {
     JobReport.print("copied", Job.start(node, Request.post("/copy-from", body)).await(out), out);
   }
 
-  /** Sends the ids in parts, names their list in the body, and returns the node that has the list. */
-  private NodeClient sendIds(List<String> ids, Map<String, Object> body, Printer out) throws CommandFailure {
+  /**
+   * Sends the ids in parts, names their list in the body, and returns the node that has the list.
+   */
+  private NodeClient sendIds(List<String> ids, Map<String, Object> body, Printer out)
+      throws CommandFailure {
     NodeClient node = connection.client();
     Map<String, Object> part = new HashMap<>();
     for (int from = 0, to = 0; from < ids.size(); from = to) {
       out.progress(Printer.step("sending ids", from, ids.size()));
       for (long bytes = 0; to < ids.size() && bytes < PART_BYTES; to++) {
-        bytes += TextNode.valueOf(ids.get(to)).toString().getBytes(StandardCharsets.UTF_8).length + 1;
+        bytes +=
+            TextNode.valueOf(ids.get(to)).toString().getBytes(StandardCharsets.UTF_8).length + 1;
       }
       part.put("ids", ids.subList(from, to));
       String list = node.send(Request.post("/copy-from/ids", part)).path("idList").asText();

@@ -39,7 +39,8 @@ public final class MigrateCommand {
   private static final String PROJECTIONS = "Go on although projections have not caught up.";
 
   private static final String WORKER =
-      "Go on without this worker, as PROJECTION/KEY, or without all workers of a PROJECTION. Repeat it for each.";
+      "Go on without this worker, as PROJECTION/KEY, or without all workers of a PROJECTION. Repeat"
+          + " it for each.";
 
   /** Starts the job of a step, follows it, and prints the migration. */
   abstract static class Step implements Callable<Integer> {
@@ -75,7 +76,8 @@ public final class MigrateCommand {
       name = "start",
       mixinStandardHelpOptions = true,
       description =
-          "Give the database's tables triggers, and copy them into the closed store, which then follows them. The old cluster serves meanwhile.")
+          "Give the database's tables triggers, and copy them into the closed store, which then"
+              + " follows them. The old cluster serves meanwhile.")
   static final class Start extends Step {
     @Option(
         names = "--tag",
@@ -91,7 +93,11 @@ public final class MigrateCommand {
         description = "Copy although the source is known to hide ids.")
     private boolean leavesUnlistedIds;
 
-    @Option(names = "--no-triggers", description = "Leave the database's schema alone. The cutover then compares all data, and fences nothing.")
+    @Option(
+        names = "--no-triggers",
+        description =
+            "Leave the database's schema alone. The cutover then compares all data, and fences"
+                + " nothing.")
     private boolean hasNoTriggers;
 
     @Override
@@ -101,7 +107,15 @@ public final class MigrateCommand {
           throw CommandFailure.usage("give either --no-tags, or each --tag with a name");
         }
       }
-      return Map.of("tags", tags, "noTags", hasNoTags, "leaveUnlistedIds", leavesUnlistedIds, "noTriggers", hasNoTriggers);
+      return Map.of(
+          "tags",
+          tags,
+          "noTags",
+          hasNoTags,
+          "leaveUnlistedIds",
+          leavesUnlistedIds,
+          "noTriggers",
+          hasNoTriggers);
     }
 
     @Override
@@ -113,7 +127,9 @@ public final class MigrateCommand {
   @Command(
       name = "status",
       mixinStandardHelpOptions = true,
-      description = "Show the phase, the lag, all that a cutover would refuse or leave behind, and the next step.")
+      description =
+          "Show the phase, the lag, all that a cutover would refuse or leave behind, and the next"
+              + " step.")
   static final class Status implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
@@ -165,7 +181,8 @@ public final class MigrateCommand {
       name = "cutover",
       mixinStandardHelpOptions = true,
       description = {
-        "Fence the database, copy the last changes, and open the store. The database then follows Troupe.",
+        "Fence the database, copy the last changes, and open the store. The database then follows"
+            + " Troupe.",
         "",
         "Stop all nodes of the old cluster first, once its projections have caught up."
       })
@@ -199,7 +216,9 @@ public final class MigrateCommand {
           "leaveRefusedIds",
           leavesRefusedIds,
           "leaveProjections",
-          leavesProjections, "leaveWorkers", leftWorkers);
+          leavesProjections,
+          "leaveWorkers",
+          leftWorkers);
     }
   }
 
@@ -209,7 +228,8 @@ public final class MigrateCommand {
       description = {
         "End all writes to the store for good, and give the database the last changes.",
         "",
-        "It sets the offsets of projections, and removes the triggers. Before the cutover, it only removes the triggers."
+        "It sets the offsets of projections, and removes the triggers. Before the cutover, it only"
+            + " removes the triggers."
       })
   static final class Rollback extends Step {
     @Option(
@@ -234,7 +254,9 @@ public final class MigrateCommand {
           "leaveRefusedIds",
           leavesRefusedIds,
           "leaveProjections",
-          leavesProjections, "leaveWorkers", leftWorkers);
+          leavesProjections,
+          "leaveWorkers",
+          leftWorkers);
     }
   }
 

@@ -24,7 +24,8 @@ final class MigrationReport {
           String.format(
               Locale.ROOT, "lag:   %.1f s", migration.path("lagMillis").asLong() / 1000.0));
     }
-    if (migration.path("phase").asText().matches("following|cut-over") && !migration.path("hasTriggers").asBoolean()) {
+    if (migration.path("phase").asText().matches("following|cut-over")
+        && !migration.path("hasTriggers").asBoolean()) {
       out.line("mode:  no triggers, so the cutover and a rollback compare all data");
     }
     if (migration.hasNonNull("problem")) {
@@ -39,10 +40,17 @@ final class MigrationReport {
     }
     for (JsonNode worker : migration.path("workers")) {
       long lag = worker.path("lag").asLong();
-      out.line(String.format(Locale.ROOT, "worker %s: %s%,d events behind", worker.path("name").asText(), lag == MAX_LAG ? "at least " : "", lag));
+      out.line(
+          String.format(
+              Locale.ROOT,
+              "worker %s: %s%,d events behind",
+              worker.path("name").asText(),
+              lag == MAX_LAG ? "at least " : "",
+              lag));
     }
     JobReport.warnings(migration).forEach(out::warning);
-    Json.texts(migration.path("obstacles")).forEach(why -> out.line("holds the cutover up: " + why));
+    Json.texts(migration.path("obstacles"))
+        .forEach(why -> out.line("holds the cutover up: " + why));
     printOffsets(migration, out);
     out.line("next:  " + migration.path("next").asText());
   }

@@ -1,9 +1,5 @@
 package io.troupe.sharding.internal.admin;
 
-import java.util.function.Function;
-import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
-
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
@@ -15,6 +11,7 @@ import io.troupe.sharding.internal.cluster.ring.ErasureRecords;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import io.troupe.sharding.internal.proto.ring.RingState;
@@ -23,6 +20,7 @@ import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadState;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -113,16 +112,17 @@ final class Erasure {
    * Its removal leaves the bytes in the files for a while.
    */
   private CompletionStage<AdminResult<List<NodeId>>> scrubOnly(List<String> ids) {
-    return any(ids, id -> hasData(id, StateRecord::hasState)).thenCompose(isInDatabase -> {
-      if (isInDatabase) {
-        throw new Refusal(
-            "the migration would copy the entity again: delete its rows in the database. Erase it here when"
-                + " the store has followed, or after `troupe migrate complete`");
-      }
-      job.beginChanges();
-      ids.forEach(id -> changed.add(shards.numberOf(id)));
-      return scrub();
-    });
+    return any(ids, id -> hasData(id, StateRecord::hasState))
+        .thenCompose(isInDatabase -> {
+          if (isInDatabase) {
+            throw new Refusal(
+                "the migration would copy the entity again: delete its rows in the database. Erase"
+                    + " it here when the store has followed, or after `troupe migrate complete`");
+          }
+          job.beginChanges();
+          ids.forEach(id -> changed.add(shards.numberOf(id)));
+          return scrub();
+        });
   }
 
   /** Returns whether a persistence id has, or had, events or a durable state. */
@@ -137,7 +137,9 @@ final class Erasure {
         .newest(id, 0)
         .thenCombine(
             shards.of(id).read(state),
-            (events, states) -> events.getDone().getNewest() + events.getDone().getSkippedTo() > 0 || states.getItemsList().stream().map(StateStorage::parse).anyMatch(counts));
+            (events, states) ->
+                events.getDone().getNewest() + events.getDone().getSkippedTo() > 0
+                    || states.getItemsList().stream().map(StateStorage::parse).anyMatch(counts));
   }
 
   /**
@@ -172,10 +174,12 @@ final class Erasure {
         .thenCompose(known -> scrub());
   }
 
-  private static CompletionStage<Boolean> any(List<String> ids, Function<String, CompletionStage<Boolean>> test) {
+  private static CompletionStage<Boolean> any(
+      List<String> ids, Function<String, CompletionStage<Boolean>> test) {
     CompletionStage<Boolean> any = CompletableFuture.completedStage(false);
     for (String id : ids) {
-      any = any.thenCompose(found -> found ? CompletableFuture.completedStage(true) : test.apply(id));
+      any =
+          any.thenCompose(found -> found ? CompletableFuture.completedStage(true) : test.apply(id));
     }
     return any;
   }

@@ -128,7 +128,9 @@ public final class OperatorJobs {
               .shards()
               .migrationGate()
               .newest(shards)
-              .thenCompose(migration -> new Erasure(job, store.ring().client(), shards, isReachable, steps).run(type, entityId, persistenceIds, migration));
+              .thenCompose(migration ->
+                  new Erasure(job, store.ring().client(), shards, isReachable, steps)
+                      .run(type, entityId, persistenceIds, migration));
         });
   }
 
@@ -227,7 +229,12 @@ public final class OperatorJobs {
         (job, shards) -> {
           requireOpen();
           return new RehearsalRun(
-                  system, plan, _ -> plan.source(), job, /* sourceFollows= */ false, /* copiesBytes= */ false)
+                  system,
+                  plan,
+                  _ -> plan.source(),
+                  job,
+                  /* sourceFollows= */ false,
+                  /* copiesBytes= */ false)
               .run();
         });
   }

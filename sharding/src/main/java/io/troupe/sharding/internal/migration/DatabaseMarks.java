@@ -2,12 +2,12 @@ package io.troupe.sharding.internal.migration;
 
 import io.troupe.sharding.internal.migration.tables.ChangeLog;
 import io.troupe.sharding.internal.migration.tables.DatabaseFailure;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.migration.DatabaseMark;
-import java.time.Instant;
-import java.util.List;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
-import io.troupe.sharding.internal.node.job.Refusal;
+import java.time.Instant;
+import java.util.List;
 
 /**
  * The {@link ChangeLog}s of all plugins, and what the record knows of their marks. Without triggers
@@ -18,11 +18,18 @@ record DatabaseMarks(WorkerRecord record, List<ChangeLog> logs) {
   static void requireUnmoved(List<ChangeLog> logs, long store) {
     for (ChangeLog log : logs) {
       DatabaseMark mark = log.read();
-      if (mark.getMigration() != store && mark.getMigration() != 0 && !mark.getPhase().equals(ChangeLog.FOLLOWING)) {
-        throw new Refusal(OldDatabase.withUsersIds(
-            ("the data of %s has moved to the store that began at %s, so the database is stale. Start that store's nodes with"
-                    + " their data directories, or restore its backup. Only if that store is lost for good, run this SQL first: %s;")
-                .formatted(log.pluginId(), Instant.ofEpochMilli(mark.getMigration()), String.join("; ", log.removal()))));
+      if (mark.getMigration() != store
+          && mark.getMigration() != 0
+          && !mark.getPhase().equals(ChangeLog.FOLLOWING)) {
+        throw new Refusal(
+            OldDatabase.withUsersIds(
+                ("the data of %s has moved to the store that began at %s, so the database is stale."
+                        + " Start that store's nodes with their data directories, or restore its"
+                        + " backup. Only if that store is lost for good, run this SQL first: %s;")
+                    .formatted(
+                        log.pluginId(),
+                        Instant.ofEpochMilli(mark.getMigration()),
+                        String.join("; ", log.removal()))));
       }
     }
   }
@@ -31,23 +38,32 @@ record DatabaseMarks(WorkerRecord record, List<ChangeLog> logs) {
   void install() {
     long store = record.read().getStore();
     requireUnmoved(logs, store);
-    List<ChangeLog> missing = logs.stream().filter(log -> log.read().getFingerprint().isEmpty()).toList();
+    List<ChangeLog> missing =
+        logs.stream().filter(log -> log.read().getFingerprint().isEmpty()).toList();
     try {
       missing.forEach(ChangeLog::install);
     } catch (DatabaseFailure failure) {
       if (!failure.is(DatabaseFailure.Cause.NO_RIGHT)) {
         throw failure;
       }
-      List<String> script = missing.stream().flatMap(log -> log.installation().stream()).map(sql -> sql + ";").toList();
+      List<String> script =
+          missing.stream()
+              .flatMap(log -> log.installation().stream())
+              .map(sql -> sql + ";")
+              .toList();
       record.update(next -> next.clearStatements().addAllStatements(script));
       throw new Refusal(
-          "the plugin's user may not make triggers: have the tables' owner run the SQL that `troupe migrate status` prints, and"
-              + " repeat the step. Or do without triggers: `troupe migrate start --no-triggers`");
+          "the plugin's user may not make triggers: have the tables' owner run the SQL that `troupe"
+              + " migrate status` prints, and repeat the step. Or do without triggers: `troupe"
+              + " migrate start --no-triggers`");
     }
     for (ChangeLog log : logs) {
       DatabaseMark mark = log.read();
       if (mark.getMigration() != store) {
-        log.take(mark, store, record.update(next -> next.setComparesAll(true).clearStatements()).revision());
+        log.take(
+            mark,
+            store,
+            record.update(next -> next.setComparesAll(true).clearStatements()).revision());
       }
     }
   }
@@ -73,24 +89,32 @@ record DatabaseMarks(WorkerRecord record, List<ChangeLog> logs) {
                 .formatted(log.pluginId()));
       }
       boolean isCutOver = now.getPhase() == Phase.CUT_OVER || now.getPhase() == Phase.ROLLING_BACK;
-      if (hasGoneBack(mark, known) || !mark.getFingerprint().equals(known.getFingerprint()) || (isCutOver && !mark.getIsFenced())) {
+      if (hasGoneBack(mark, known)
+          || !mark.getFingerprint().equals(known.getFingerprint())
+          || (isCutOver && !mark.getIsFenced())) {
         now = record.update(next -> next.setComparesAll(true).clearAtCutover()).record();
       }
       if (isCutOver && mark.getRefusedOffsets() > known.getRefusedOffsets()) {
         DatabaseMark seen = known.toBuilder().setRefusedOffsets(mark.getRefusedOffsets()).build();
-        now = record.update(next -> next.setHasOldNode(true).putMarks(log.pluginId(), seen)).record();
+        now =
+            record.update(next -> next.setHasOldNode(true).putMarks(log.pluginId(), seen)).record();
       }
       take(log, mark);
-      if (!mark.getPhase().equals(phase) || mark.getIsFenced() == phase.equals(ChangeLog.FOLLOWING)) {
+      if (!mark.getPhase().equals(phase)
+          || mark.getIsFenced() == phase.equals(ChangeLog.FOLLOWING)) {
         log.enter(phase, now.getLeftWorkersList());
       }
     }
     return now;
   }
 
-  /** A former worker can raise the counter of a database that has gone back, but has a lower number. */
+  /**
+   * A former worker can raise the counter of a database that has gone back, but has a lower number.
+   */
   private static boolean hasGoneBack(DatabaseMark mark, DatabaseMark known) {
-    return mark.getWorker() == known.getWorker() ? mark.getCounter() < known.getCounter() : mark.getWorker() < known.getWorker();
+    return mark.getWorker() == known.getWorker()
+        ? mark.getCounter() < known.getCounter()
+        : mark.getWorker() < known.getWorker();
   }
 
   /** The mark was read before the record is changed, so a former worker fails at one of the two. */
@@ -100,7 +124,9 @@ record DatabaseMarks(WorkerRecord record, List<ChangeLog> logs) {
     }
   }
 
-  /** Runs a round's work on the database. The record must then get {@link #save} before it counts. */
+  /**
+   * Runs a round's work on the database. The record must then get {@link #save} before it counts.
+   */
   void during(Runnable work) {
     Runnable all = work;
     for (ChangeLog log : logs) {
@@ -120,7 +146,8 @@ record DatabaseMarks(WorkerRecord record, List<ChangeLog> logs) {
     long store = record.read().getStore();
     for (ChangeLog log : logs) {
       DatabaseMark mark = log.read();
-      if (mark.getMigration() == store || (mark.getMigration() == 0 && !mark.getPhase().isEmpty())) {
+      if (mark.getMigration() == store
+          || (mark.getMigration() == 0 && !mark.getPhase().isEmpty())) {
         take(log, mark);
         log.remove();
       }

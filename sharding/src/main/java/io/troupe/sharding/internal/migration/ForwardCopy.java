@@ -1,23 +1,22 @@
 package io.troupe.sharding.internal.migration;
 
-import java.util.ArrayList;
-import io.troupe.sharding.internal.migration.tables.ChangeLog;
-import io.troupe.sharding.internal.migration.copy.from.ChangedIds;
+import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.migration.copy.Copies;
+import io.troupe.sharding.internal.migration.copy.core.Refusals;
+import io.troupe.sharding.internal.migration.copy.from.ChangedIds;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.tables.ChangeLog;
+import io.troupe.sharding.internal.migration.tables.ChangeLog.Change;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.io.IOException;
-import io.troupe.sharding.internal.node.job.Job;
 import java.util.List;
 import java.util.Map;
-import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import java.util.Optional;
-import io.troupe.sharding.internal.base.PluginKind;
-import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import java.util.Set;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
-
-import io.troupe.sharding.internal.migration.tables.ChangeLog.Change;
 
 /** The rounds in which the store follows the database. Not thread-safe; all methods block. */
 final class ForwardCopy {
@@ -53,7 +52,8 @@ final class ForwardCopy {
     if (isFirst) {
       worker = record.seal(/* isSealed= */ false);
     }
-    boolean isDone = round(phase, comparesAll || marks.logs().isEmpty(), /* retriesRefused= */ isFirst, job);
+    boolean isDone =
+        round(phase, comparesAll || marks.logs().isEmpty(), /* retriesRefused= */ isFirst, job);
     while (!isDone) {
       isDone = round(phase, /* comparesAll= */ false, /* retriesRefused= */ false, job);
     }
@@ -61,7 +61,8 @@ final class ForwardCopy {
   }
 
   /** Returns false if there are changes that it has left to the next round. */
-  private boolean round(String phase, boolean comparesAll, boolean retriesRefused, Job job) throws IOException {
+  private boolean round(String phase, boolean comparesAll, boolean retriesRefused, Job job)
+      throws IOException {
     long beganMillis = record.nowMillis();
     MigrationRecord now = marks.check(phase);
     boolean isWhole = comparesAll || now.getComparesAll();
@@ -79,8 +80,11 @@ final class ForwardCopy {
                 record.update(marks::save);
               },
               refusals);
-      StoreRecords store = new StoreRecords(record.shards(), /* leavesOutErased= */ false, _ -> hasChanged = true, worker);
-      warnings.addAll(copies.copyFrom(database.plugins(), database.tables(), store, round, job).warnings());
+      StoreRecords store =
+          new StoreRecords(
+              record.shards(), /* leavesOutErased= */ false, _ -> hasChanged = true, worker);
+      warnings.addAll(
+          copies.copyFrom(database.plugins(), database.tables(), store, round, job).warnings());
     }
     now.getRefusedMap().entrySet().stream()
         .filter(old -> !isWhole && !changed.has(old.getKey()))
@@ -90,7 +94,11 @@ final class ForwardCopy {
     record.endRound(next -> {
       marks.save(next).setComparesAll(false).clearRefused().clearWarnings();
       refusals.all().forEach((id, why) -> next.putRefused(id, OldDatabase.withUsersIds(why)));
-      warnings.stream().map(OldDatabase::withUsersIds).distinct().limit(MAX_WARNINGS).forEach(next::addWarnings);
+      warnings.stream()
+          .map(OldDatabase::withUsersIds)
+          .distinct()
+          .limit(MAX_WARNINGS)
+          .forEach(next::addWarnings);
       next.setCurrentAt(isDone ? beganMillis : next.getCurrentAt());
     });
     if (hasAll) {
@@ -100,19 +108,29 @@ final class ForwardCopy {
   }
 
   /** A refused id is read whole, as the store may lack any part of it. */
-  private static ChangedIds idsOf(Map<ChangeLog, List<Change>> rows, Set<String> refused, boolean retriesRefused) {
+  private static ChangedIds idsOf(
+      Map<ChangeLog, List<Change>> rows, Set<String> refused, boolean retriesRefused) {
     ChangedIds ids = new ChangedIds(new HashMap<>(), new HashSet<>());
-    rows.forEach((log, changes) -> changes.forEach(change -> {
-      if (log.kind() == PluginKind.STATES) {
-        ids.states().add(change.id());
-      } else {
-        ids.histories().merge(change.id(), log.kind() == PluginKind.JOURNAL ? Math.max(0, change.number()) : Long.MAX_VALUE, Math::min);
-      }
-    }));
-    refused.stream().filter(id -> retriesRefused || ids.has(id)).forEach(id -> {
-      ids.histories().put(id, 0L);
-      ids.states().add(id);
-    });
+    rows.forEach((log, changes) ->
+        changes.forEach(change -> {
+          if (log.kind() == PluginKind.STATES) {
+            ids.states().add(change.id());
+          } else {
+            ids.histories()
+                .merge(
+                    change.id(),
+                    log.kind() == PluginKind.JOURNAL
+                        ? Math.max(0, change.number())
+                        : Long.MAX_VALUE,
+                    Math::min);
+          }
+        }));
+    refused.stream()
+        .filter(id -> retriesRefused || ids.has(id))
+        .forEach(id -> {
+          ids.histories().put(id, 0L);
+          ids.states().add(id);
+        });
     return ids;
   }
 }

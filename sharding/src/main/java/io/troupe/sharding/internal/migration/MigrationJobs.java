@@ -1,14 +1,5 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.sharding.internal.migration.tables.ChangeLog;
-import io.troupe.sharding.internal.proto.migration.DatabaseMark;
-import java.util.HashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
-
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Migration;
@@ -17,6 +8,7 @@ import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.migration.copy.Copies;
+import io.troupe.sharding.internal.migration.tables.ChangeLog;
 import io.troupe.sharding.internal.node.MigrationGate;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.job.Blocking;
@@ -24,26 +16,31 @@ import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.JobKind;
 import io.troupe.sharding.internal.node.job.JobRunner;
 import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.proto.migration.DatabaseMark;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import io.troupe.sharding.internal.proto.migration.MigrationRequest;
 import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
-import io.troupe.sharding.internal.proto.migration.MigrationSource;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.Order;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The operator's steps of a migration, on any node. A step puts its request into the record, and
@@ -108,23 +105,34 @@ public final class MigrationJobs {
               isNew || MigrationStatus.isBeforeCutover(records.read())
                   ? Optional.of(checked(tags, options, gate.store(), job))
                   : Optional.empty();
-          request(records, Verb.START, StepOptions.of(checked.isPresent() ? options : Set.of(), Set.of()), job, now -> {
-            if (now.getPhase() == Phase.WAITING && !isNew) {
-              throw refusalIn(Phase.NONE);
-            } else if (now.getPhase() == Phase.CUT_OVER && now.getMarksCount() > 0 && !options.contains(Option.NO_TRIGGERS)) {
-              return; // the worker installs what the database has lost
-            }
-            requirePhase(now, Set.of(Phase.WAITING, Phase.COPYING, Phase.FOLLOWING), Set.of(Phase.CUT_OVER, Phase.COMPLETE));
-            if (now.getPhase() == Phase.WAITING) {
-              now.setPhase(Phase.COPYING).setWorker(store.run().self().value());
-            }
-            checked.ifPresent(it -> noteSource(it, options, now));
-          });
+          request(
+              records,
+              Verb.START,
+              StepOptions.of(checked.isPresent() ? options : Set.of(), Set.of()),
+              job,
+              now -> {
+                if (now.getPhase() == Phase.WAITING && !isNew) {
+                  throw refusalIn(Phase.NONE);
+                } else if (now.getPhase() == Phase.CUT_OVER
+                    && now.getMarksCount() > 0
+                    && !options.contains(Option.NO_TRIGGERS)) {
+                  return; // the worker installs what the database has lost
+                }
+                requirePhase(
+                    now,
+                    Set.of(Phase.WAITING, Phase.COPYING, Phase.FOLLOWING),
+                    Set.of(Phase.CUT_OVER, Phase.COMPLETE));
+                if (now.getPhase() == Phase.WAITING) {
+                  now.setPhase(Phase.COPYING).setWorker(store.run().self().value());
+                }
+                checked.ifPresent(it -> noteSource(it, options, now));
+              });
         });
   }
 
   /** The marks that are known stay, also for a step that is to remove them. */
-  private static void noteSource(MigrationRecord checked, Set<Option> options, MigrationRecord.Builder now) {
+  private static void noteSource(
+      MigrationRecord checked, Set<Option> options, MigrationRecord.Builder now) {
     if (!checked.getSource().equals(now.getSource())) {
       now.setSource(checked.getSource()).setComparesAll(true).clearVerification();
     }
@@ -142,8 +150,8 @@ public final class MigrationJobs {
   }
 
   /**
-   * Returns a record with the source, and an empty mark for each plugin if all can have triggers. An
-   * empty source may be the wrong database, whose migration would open an empty store.
+   * Returns a record with the source, and an empty mark for each plugin if all can have triggers.
+   * An empty source may be the wrong database, whose migration would open an empty store.
    */
   private MigrationRecord checked(List<String> tags, Set<Option> options, long store, Job job) {
     job.report(new Progress("checking the database", 0, 0));
@@ -162,7 +170,8 @@ public final class MigrationJobs {
         logs.forEach(log -> checked.putMarks(log.pluginId(), DatabaseMark.getDefaultInstance()));
         if (!new Copies(system).indexOf(database.plugins(), database.tables()).hasAnyId()) {
           throw new Refusal(
-              "the database has no event and no state: check its settings, or run `troupe init` to begin without data");
+              "the database has no event and no state: check its settings, or run `troupe init` to"
+                  + " begin without data");
         }
         database.requireOwnTags();
       }
@@ -193,46 +202,86 @@ public final class MigrationJobs {
                 }));
   }
 
-  public CompletionStage<AdminResult<Migration>> cutOver(Set<Option> chosen, Set<String> leftWorkers, Consumer<Progress> progress) {
+  public CompletionStage<AdminResult<Migration>> cutOver(
+      Set<Option> chosen, Set<String> leftWorkers, Consumer<Progress> progress) {
     StepOptions options = StepOptions.of(chosen, leftWorkers);
-    return run("cutover", "cut over", options, progress, (records, job) ->
-        request(records, Verb.CUTOVER, options, job, now -> {
-          requirePhase(now, Set.of(Phase.FOLLOWING), Set.of(Phase.CUT_OVER, Phase.COMPLETE));
-          MigrationStatus.requireNone(MigrationStatus.verificationObstacle(now.build(), options));
-        }));
+    return run(
+        "cutover",
+        "cut over",
+        options,
+        progress,
+        (records, job) ->
+            request(
+                records,
+                Verb.CUTOVER,
+                options,
+                job,
+                now -> {
+                  requirePhase(
+                      now, Set.of(Phase.FOLLOWING), Set.of(Phase.CUT_OVER, Phase.COMPLETE));
+                  MigrationStatus.requireNone(
+                      MigrationStatus.verificationObstacle(now.build(), options));
+                }));
   }
 
-  public CompletionStage<AdminResult<Migration>> rollBack(Set<Option> chosen, Set<String> leftWorkers, Consumer<Progress> progress) {
+  public CompletionStage<AdminResult<Migration>> rollBack(
+      Set<Option> chosen, Set<String> leftWorkers, Consumer<Progress> progress) {
     StepOptions options = StepOptions.of(chosen, leftWorkers);
     Set<Phase> fitting = Set.of(Phase.COPYING, Phase.FOLLOWING, Phase.CUT_OVER, Phase.ROLLING_BACK);
-    return run("rollback", "roll back", options, progress, (records, job) ->
-        request(records, Verb.ROLLBACK, options, job, now -> requirePhase(now, fitting, Set.of(Phase.ROLLED_BACK))));
+    return run(
+        "rollback",
+        "roll back",
+        options,
+        progress,
+        (records, job) ->
+            request(
+                records,
+                Verb.ROLLBACK,
+                options,
+                job,
+                now -> requirePhase(now, fitting, Set.of(Phase.ROLLED_BACK))));
   }
 
   /** Needs no worker, as that may wait for a database that is gone. */
   public CompletionStage<AdminResult<Migration>> complete(Set<Option> chosen) {
     StepOptions options = StepOptions.of(chosen, Set.of());
-    return run("complete", "complete the migration", options, _ -> {}, (records, job) -> {
-      MigrationRecord before = records.read();
-      long revision = records.update(now -> {
-        requirePhase(now, Set.of(Phase.CUT_OVER), Set.of(Phase.COMPLETE));
-        requireNoRequest(now);
-        MigrationStatus.requireNone(MigrationStatus.refusedObstacle(now.build(), options));
-        job.beginChanges();
-        now.clear().setStore(gate.store()).setPhase(Phase.COMPLETE);
-      }).revision();
-      if (before.getMarksCount() > 0) {
-        markAsComplete(before, revision);
-      }
-    });
+    return run(
+        "complete",
+        "complete the migration",
+        options,
+        _ -> {},
+        (records, job) -> {
+          MigrationRecord before = records.read();
+          long revision =
+              records
+                  .update(now -> {
+                    requirePhase(now, Set.of(Phase.CUT_OVER), Set.of(Phase.COMPLETE));
+                    requireNoRequest(now);
+                    MigrationStatus.requireNone(
+                        MigrationStatus.refusedObstacle(now.build(), options));
+                    job.beginChanges();
+                    now.clear()
+                        .setStore(gate.store())
+                        .setPhase(Phase.COMPLETE)
+                        .addAllReplaced(before.getReplacedList());
+                  })
+                  .revision();
+          if (before.getMarksCount() > 0) {
+            markAsComplete(before, revision);
+          }
+        });
   }
 
-  /** The cutover has left the fence and a mark, so a database that is away loses nothing by that. */
+  /**
+   * The cutover has left the fence and a mark, so a database that is away loses nothing by that.
+   */
   private void markAsComplete(MigrationRecord before, long revision) {
     try (OldDatabase database = OldDatabase.of(system, before.getSource())) {
       database.tables().changeLogs().forEach(log -> log.complete(before.getStore(), revision));
     } catch (IllegalStateException | Refusal failure) {
-      LOG.warn("The migration is complete, but the database keeps the mark of its cutover: {}", Job.reasonOf(failure));
+      LOG.warn(
+          "The migration is complete, but the database keeps the mark of its cutover: {}",
+          Job.reasonOf(failure));
     }
   }
 
@@ -287,7 +336,11 @@ public final class MigrationJobs {
       JobRunner.FirstStep first,
       Work work) {
     Order order = Order.of("migrate-" + verb, action);
-    List<String> given = Stream.concat(options.request().getOptionsList().stream(), options.request().getLeftWorkersList().stream()).toList();
+    List<String> given =
+        Stream.concat(
+                options.request().getOptionsList().stream(),
+                options.request().getLeftWorkersList().stream())
+            .toList();
     return runner.runBlocking(
         JobKind.MIGRATION,
         given.isEmpty() ? order : order.with("options", given),
@@ -349,7 +402,13 @@ public final class MigrationJobs {
       job.report(
           statusOf(now)
               .progress()
-              .orElse(new Progress(now.getProblem().isEmpty() ? "node " + now.getWorker() + " works on it" : "trying again, as " + now.getProblem(), 0, 0)));
+              .orElse(
+                  new Progress(
+                      now.getProblem().isEmpty()
+                          ? "node " + now.getWorker() + " works on it"
+                          : "trying again, as " + now.getProblem(),
+                      0,
+                      0)));
       Thread.sleep(POLL.toMillis());
     }
     String failure = now.getRequest().getFailure();
@@ -357,7 +416,9 @@ public final class MigrationJobs {
       throw new IllegalStateException("another step has followed it");
     } else if (!failure.isEmpty()) {
       // A copy that has begun goes on by itself.
-      throw verb == Verb.START && !now.getRequest().getIsRefused() ? new IllegalStateException(failure) : new Refusal(failure);
+      throw verb == Verb.START && !now.getRequest().getIsRefused()
+          ? new IllegalStateException(failure)
+          : new Refusal(failure);
     }
   }
 

@@ -1,14 +1,12 @@
 package io.troupe.sharding.internal.migration;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.node.job.Refusal;
-import java.util.stream.Stream;
-
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Migration;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import io.troupe.sharding.internal.proto.migration.MigrationStep;
@@ -19,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Tells the operator what the record of a migration means. */
 public final class MigrationStatus {
@@ -47,9 +46,15 @@ public final class MigrationStatus {
         warningsOf(record),
         record.getMarksCount() > 0,
         record.getWorkersList().stream()
-            .map(it -> new Migration.Worker(it.getName(), it.getLag(), Optional.of(it.getProblem()).filter(why -> !why.isEmpty())))
+            .map(it ->
+                new Migration.Worker(
+                    it.getName(),
+                    it.getLag(),
+                    Optional.of(it.getProblem()).filter(why -> !why.isEmpty())))
             .toList(),
-        record.getPhase() == Phase.FOLLOWING ? obstacles(record, StepOptions.NONE).toList() : List.of(),
+        record.getPhase() == Phase.FOLLOWING
+            ? obstacles(record, StepOptions.NONE).toList()
+            : List.of(),
         new TreeMap<>(record.getOffsetsMap()),
         record.getStatementsList(),
         nextAfter(record));
@@ -110,16 +115,25 @@ public final class MigrationStatus {
     Stream<String> ofWorkers =
         record.getWorkersList().stream()
             .filter(it -> !it.getProblem().isEmpty() && !options.leaves(it.getName()))
-            .map(it -> "the worker %s: %s%s".formatted(Printable.of(it.getName()), it.getProblem(), adviceFor(it.getName())));
-    return Stream.of(verificationObstacle(record, options), refusedObstacle(record, options), ofWorkers).flatMap(it -> it);
+            .map(it ->
+                "the worker %s: %s%s"
+                    .formatted(
+                        Printable.of(it.getName()), it.getProblem(), adviceFor(it.getName())));
+    return Stream.of(
+            verificationObstacle(record, options), refusedObstacle(record, options), ofWorkers)
+        .flatMap(it -> it);
   }
 
   static String adviceFor(String worker) {
-    return ". If it does not catch up, as when it is retired, add --leave-worker " + Printable.of(worker);
+    return ". If it does not catch up, as when it is retired, add --leave-worker "
+        + Printable.of(worker);
   }
 
   static Stream<String> verificationObstacle(MigrationRecord record, StepOptions options) {
-    String why = record.hasVerification() ? "the last verification has not found all entities the same" : "the migration is not verified";
+    String why =
+        record.hasVerification()
+            ? "the last verification has not found all entities the same"
+            : "the migration is not verified";
     return Stream.of(why + ": run `troupe migrate verify`, or go on with --unverified")
         .filter(_ -> !isVerified(record) && !options.has(Migration.Option.UNVERIFIED));
   }
@@ -128,13 +142,16 @@ public final class MigrationStatus {
     return Stream.of(
             "the two sides differ for the ids that `troupe migrate status` lists as refused (%d). See to them, or go on with --leave-refused-ids"
                 .formatted(record.getRefusedCount()))
-        .filter(_ -> record.getRefusedCount() > 0 && !options.has(Migration.Option.LEAVE_REFUSED_IDS));
+        .filter(
+            _ -> record.getRefusedCount() > 0 && !options.has(Migration.Option.LEAVE_REFUSED_IDS));
   }
 
   static void requireNone(Stream<String> obstacles) {
     List<String> all = obstacles.toList();
     if (!all.isEmpty()) {
-      throw new Refusal(all.getFirst() + (all.size() > 1 ? ". There are %d more obstacles".formatted(all.size() - 1) : ""));
+      throw new Refusal(
+          all.getFirst()
+              + (all.size() > 1 ? ". There are %d more obstacles".formatted(all.size() - 1) : ""));
     }
   }
 
@@ -142,8 +159,11 @@ public final class MigrationStatus {
   static void requireKnown(StepOptions options, List<String> workers) {
     requireNone(
         options.request().getLeftWorkersList().stream()
-            .filter(name -> workers.stream().noneMatch(worker -> StepOptions.isNameOf(name, worker)))
-            .map(name -> "no worker or projection has the name %s: see `troupe migrate status`".formatted(Printable.of(name))));
+            .filter(
+                name -> workers.stream().noneMatch(worker -> StepOptions.isNameOf(name, worker)))
+            .map(name ->
+                "no worker or projection has the name %s: see `troupe migrate status`"
+                    .formatted(Printable.of(name))));
   }
 
   private static String nextAfter(MigrationRecord record) {
@@ -152,9 +172,10 @@ public final class MigrationStatus {
       case NONE, COMPLETE, UNRECOGNIZED ->
           "nothing: the store is open, and leaves the database alone";
       case WAITING -> "run `troupe migrate start`, or `troupe init` to begin without data";
-      case COPYING -> record.getStatementsCount() > 0
-          ? "have the tables' owner run the statements, and run `troupe migrate start`"
-          : "wait for the copy: `troupe migrate start` shows its progress";
+      case COPYING ->
+          record.getStatementsCount() > 0
+              ? "have the tables' owner run the statements, and run `troupe migrate start`"
+              : "wait for the copy: `troupe migrate start` shows its progress";
       case FOLLOWING -> {
         if (hasRefused) {
           yield "see to the refused ids in the database, and run `troupe migrate verify`";
@@ -172,9 +193,10 @@ public final class MigrationStatus {
               : "send the requests to these nodes. Later, run `troupe migrate complete`, or `troupe"
                   + " migrate rollback`";
       case ROLLING_BACK -> "wait for the rollback: `troupe migrate rollback` shows its progress";
-      case ROLLED_BACK -> record.getStatementsCount() > 0
-          ? "stop these nodes, run the statements in the database, and start the old cluster"
-          : "stop these nodes. The old cluster may run";
+      case ROLLED_BACK ->
+          record.getStatementsCount() > 0
+              ? "stop these nodes, run the statements in the database, and start the old cluster"
+              : "stop these nodes. The old cluster may run";
     };
   }
 
@@ -192,7 +214,8 @@ public final class MigrationStatus {
     if (isCutOver && record.getHasOldNode()) {
       problems.add(
           FindingCode.OLD_NODE_RUNS.of(
-              "a node of the old cluster has tried to store an offset, so the database no longer follows the store",
+              "a node of the old cluster has tried to store an offset, so the database no longer"
+                  + " follows the store",
               "stop that node, and run `troupe migrate verify`"));
     } else if (hasWork(record)
         && (!record.getProblem().isEmpty()

@@ -1,39 +1,37 @@
 package io.troupe.sharding.internal.migration;
 
-import org.apache.pekko.actor.typed.ActorSystem;
-import io.troupe.sharding.internal.base.Backoff;
-import io.troupe.sharding.internal.node.job.Blocking;
-import java.util.concurrent.CancellationException;
-import io.troupe.sharding.internal.migration.tables.ChangeLog;
-import java.util.function.Consumer;
-import io.troupe.sharding.internal.migration.copy.Copies;
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
 import io.troupe.actors.spi.Feature;
-import java.util.concurrent.FutureTask;
-import java.io.IOException;
+import io.troupe.sharding.Migration.Option;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.base.Backoff;
+import io.troupe.sharding.internal.migration.copy.Copies;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.tables.ChangeLog;
+import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.JobKind;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import io.troupe.sharding.internal.proto.migration.MigrationRequest;
+import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
 import io.troupe.sharding.internal.proto.migration.MigrationSource;
 import io.troupe.sharding.internal.proto.migration.MigrationVerification;
-import org.jspecify.annotations.Nullable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
-import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
-import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.node.job.Refusal;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
-import io.troupe.sharding.internal.migration.tables.Tables;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
-
-import io.troupe.sharding.Migration.Option;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries a migration out, on the thread of the node that its record names: it answers the
@@ -52,7 +50,8 @@ final class MigrationWorker implements Runnable {
   private static final int DRY_RUN_PAUSE_FACTOR = 20;
 
   /** What works on one set of connections. A failure or a request begins with new ones. */
-  private record Parts(OldDatabase database, DatabaseMarks marks, ForwardCopy forward, Cutover cutover) {}
+  private record Parts(
+      OldDatabase database, DatabaseMarks marks, ForwardCopy forward, Cutover cutover) {}
 
   private final ActorSystem<?> system;
   private final WorkerRecord record;
@@ -96,7 +95,6 @@ final class MigrationWorker implements Runnable {
     wakeUps.release();
   }
 
-
   /** Returns when the work has ended, is another node's, or the store does not answer. */
   @Override
   public void run() {
@@ -104,7 +102,10 @@ final class MigrationWorker implements Runnable {
       while (true) {
         long beganNanos = record.nowNanos();
         step();
-        long pause = failures > 0 ? AFTER_FAILURE.pause(failures - 1L).toNanos() : PAUSE.toNanos() - (record.nowNanos() - beganNanos);
+        long pause =
+            failures > 0
+                ? AFTER_FAILURE.pause(failures - 1L).toNanos()
+                : PAUSE.toNanos() - (record.nowNanos() - beganNanos);
         var _ = wakeUps.tryAcquire(Math.max(pause, PAUSE.toNanos() / 10), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException | RuntimeException ended) {
@@ -143,13 +144,15 @@ final class MigrationWorker implements Runnable {
     }
   }
 
-  private void carryOut(Verb verb, StepOptions options, Job job) throws IOException, InterruptedException {
+  private void carryOut(Verb verb, StepOptions options, Job job)
+      throws IOException, InterruptedException {
     switch (verb) {
       case START -> start(options, job);
       case VERIFY -> verify(job);
       case CUTOVER -> parts().cutover().run(options, job);
       case ROLLBACK -> rollBack(options, job);
-      case UNRECOGNIZED -> throw new Refusal("a later release of Troupe has asked: upgrade all nodes");
+      case UNRECOGNIZED ->
+          throw new Refusal("a later release of Troupe has asked: upgrade all nodes");
     }
   }
 
@@ -177,14 +180,16 @@ final class MigrationWorker implements Runnable {
     Parts all = parts();
     all.cutover().undo();
     if (!all.marks().logs().isEmpty() || now.getComparesAll() || now.getPhase() == Phase.COPYING) {
-      isDryRunDue |= all.forward().catchUp(ChangeLog.FOLLOWING, now.getPhase() == Phase.COPYING, job);
+      isDryRunDue |=
+          all.forward().catchUp(ChangeLog.FOLLOWING, now.getPhase() == Phase.COPYING, job);
     }
     if (now.getPhase() == Phase.COPYING) {
       record.update(next -> next.setPhase(Phase.FOLLOWING));
     }
     long beganNanos = record.nowNanos();
     boolean isAnyBehind = now.getWorkersList().stream().anyMatch(it -> !it.getProblem().isEmpty());
-    if ((now.getRequest().getVerb() == Verb.START && record.isAsked(now)) || ((isDryRunDue || isAnyBehind) && beganNanos - nextDryRunNanos >= 0)) {
+    if ((now.getRequest().getVerb() == Verb.START && record.isAsked(now))
+        || ((isDryRunDue || isAnyBehind) && beganNanos - nextDryRunNanos >= 0)) {
       all.cutover().dryRun();
       isDryRunDue = false;
       nextDryRunNanos = beganNanos + DRY_RUN_PAUSE_FACTOR * (record.nowNanos() - beganNanos);
@@ -193,7 +198,8 @@ final class MigrationWorker implements Runnable {
 
   /** The rounds go on beside the comparison, which may take hours. */
   private void verify(Job job) throws IOException, InterruptedException {
-    boolean isCutOver = record.update(next -> next.setHasOldNode(false)).record().getPhase() == Phase.CUT_OVER;
+    boolean isCutOver =
+        record.update(next -> next.setHasOldNode(false)).record().getPhase() == Phase.CUT_OVER;
     if (isCutOver) {
       reverse().round(/* comparesAll= */ true, job);
     } else {
@@ -231,15 +237,28 @@ final class MigrationWorker implements Runnable {
     if (MigrationStatus.isBeforeCutover(record.read())) {
       all.cutover().undo();
       all.marks().remove();
-      record.answer(next -> next.setPhase(Phase.ROLLED_BACK).clearMarks().clearProblem().clearWorkers().clearLeftBehind().clearStatements());
+      record.answer(next ->
+          next.setPhase(Phase.ROLLED_BACK)
+              .clearMarks()
+              .clearProblem()
+              .clearWorkers()
+              .clearLeftBehind()
+              .clearStatements());
     } else {
       StoreRecords store = new StoreRecords(record.shards());
-      new Rollback(record, all.marks(), reverse(), new ProjectionOffsets(system.classicSystem(), all.database(), store)).run(options, job);
+      new Rollback(
+              record,
+              all.marks(),
+              reverse(),
+              new ProjectionOffsets(system.classicSystem(), all.database(), store))
+          .run(options, job);
     }
     LOG.warn("The migration is rolled back, and the store takes no more writes: stop all nodes");
   }
 
-  /** A failed request is answered, so that it does not take effect when nobody expects it any more. */
+  /**
+   * A failed request is answered, so that it does not take effect when nobody expects it any more.
+   */
   private void fail(MigrationRequest request, Throwable failure) {
     String why = OldDatabase.withUsersIds(Job.reasonOf(failure));
     boolean isRefusal = failure instanceof Refusal;
@@ -256,11 +275,15 @@ final class MigrationWorker implements Runnable {
       }
       record.update(next -> next.setProblem(why));
     }
-    if (record.isAsked(now) && !now.getIsFinal() && (isRefusal || failures > MAX_FAILURES_OF_REQUEST)) {
+    if (record.isAsked(now)
+        && !now.getIsFinal()
+        && (isRefusal || failures > MAX_FAILURES_OF_REQUEST)) {
       giveUp(now);
       record.answer(next ->
           next.setPhase(next.getPhase() == Phase.ROLLING_BACK ? Phase.CUT_OVER : next.getPhase())
-              .getRequestBuilder().setFailure(why).setIsRefused(isRefusal));
+              .getRequestBuilder()
+              .setFailure(why)
+              .setIsRefused(isRefusal));
       failures = 0;
       isDryRunDue = true;
     }
@@ -283,18 +306,24 @@ final class MigrationWorker implements Runnable {
   private Parts parts() {
     if (parts == null) {
       MigrationRecord now = record.read();
-      if (MigrationStatus.isBeforeCutover(now) && !record.shards().all().getFirst().supports(Feature.MIGRATION_FENCE)) {
+      if (MigrationStatus.isBeforeCutover(now)
+          && !record.shards().all().getFirst().supports(Feature.MIGRATION_FENCE)) {
         throw new IllegalStateException(Job.reasonOf(Refusal.belowLevel8("a migration")));
       }
       OldDatabase database = OldDatabase.of(system, now.getSource());
       try {
-        List<ChangeLog> logs = now.getMarksCount() == 0 ? List.of() : database.tables().changeLogs();
+        List<ChangeLog> logs =
+            now.getMarksCount() == 0 ? List.of() : database.tables().changeLogs();
         if (logs.size() != now.getMarksCount()) {
-          throw new Refusal("this node cannot use the tables of the migration: give it the plugins' settings and driver");
+          throw new Refusal(
+              "this node cannot use the tables of the migration: give it the plugins' settings and"
+                  + " driver");
         }
         DatabaseMarks marks = new DatabaseMarks(record, logs);
         ForwardCopy forward = new ForwardCopy(copies, record, database, marks);
-        parts = new Parts(database, marks, forward, new Cutover(system, record, database, marks, forward));
+        parts =
+            new Parts(
+                database, marks, forward, new Cutover(system, record, database, marks, forward));
       } catch (RuntimeException failure) {
         database.close();
         throw failure;

@@ -1,20 +1,19 @@
 package io.troupe.sharding.internal.migration;
 
-import org.apache.pekko.actor.ActorSystem;
-import java.util.ArrayList;
 import com.typesafe.config.Config;
+import io.troupe.sharding.Migration;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.tables.OffsetTable;
+import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
 import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.node.plugins.query.SliceOffsets;
+import io.troupe.sharding.internal.proto.migration.WorkerLag;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import io.troupe.sharding.Migration;
-import org.apache.pekko.persistence.query.Offset;
-import io.troupe.sharding.internal.migration.tables.OffsetTable;
 import java.util.Optional;
-import io.troupe.sharding.internal.node.plugins.query.SliceOffsets;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
-import io.troupe.sharding.internal.proto.migration.WorkerLag;
-
-import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.query.Offset;
 
 /** The offsets that projections keep in the journal's database, of all kinds. All methods block. */
 record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords store) {
@@ -31,7 +30,11 @@ record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords 
   }
 
   static WorkerLag lag(Worker worker, long events, String problem) {
-    return WorkerLag.newBuilder().setName(worker.name()).setLag(Math.min(events, Migration.Worker.MAX_LAG)).setProblem(problem).build();
+    return WorkerLag.newBuilder()
+        .setName(worker.name())
+        .setLag(Math.min(events, Migration.Worker.MAX_LAG))
+        .setProblem(problem)
+        .build();
   }
 
   TagWorkers byTags() {
@@ -62,8 +65,11 @@ record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords 
   /** Returns a warning if projections keep their offsets where they cannot be seen. */
   List<String> warnings() {
     Config config = system.settings().config();
-    return (OffsetTable.isConfigured(config) || config.hasPath(SliceOffsets.R2DBC_STORE)) && !hasTables()
-        ? List.of("the journal's database has no offsets of projections: see yourself that the projections have caught up, and set their offsets after a rollback")
+    return (OffsetTable.isConfigured(config) || config.hasPath(SliceOffsets.R2DBC_STORE))
+            && !hasTables()
+        ? List.of(
+            "the journal's database has no offsets of projections: see yourself that the"
+                + " projections have caught up, and set their offsets after a rollback")
         : List.of();
   }
 }

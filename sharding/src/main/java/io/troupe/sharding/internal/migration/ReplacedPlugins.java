@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.base.ConfiguredPlugins;
 import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
+import io.troupe.sharding.internal.node.MigrationGate;
 import io.troupe.sharding.internal.node.plugins.DerivedPlugins;
 import io.troupe.sharding.internal.node.plugins.RelatedSections;
 import io.troupe.sharding.internal.node.plugins.journal.StandIns;
@@ -40,8 +41,7 @@ public final class ReplacedPlugins {
   static final String KEY = SwitchSettings.KEY + ".replaces";
   static final String REAL = OtherPlugins.REPLACED;
 
-  /** Has the real plugins' ids for each kind. */
-  private static final String SOURCES = "troupe-replaced-sources";
+  private static final String SOURCES = MigrationGate.SOURCES;
 
   /** The migration needs few connections, and tells soon of a database that is down. */
   private static final Config SMALL_POOL =

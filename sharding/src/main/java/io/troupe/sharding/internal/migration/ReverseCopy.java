@@ -1,37 +1,37 @@
 package io.troupe.sharding.internal.migration;
 
-import org.apache.pekko.actor.typed.ActorSystem;
-import io.troupe.sharding.internal.backup.BackupModule;
-import io.troupe.sharding.internal.proto.backup.BackupRecord;
-import io.troupe.sharding.internal.node.job.Blocking;
-import io.troupe.sharding.internal.migration.tables.ChangeLog;
-import io.troupe.sharding.internal.migration.copy.to.ChangesDestination;
-import java.util.concurrent.CompletionStage;
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.backup.BackupModule;
+import io.troupe.sharding.internal.backup.cut.Cut;
+import io.troupe.sharding.internal.backup.cut.Cuts;
+import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.base.ScratchSpace;
 import io.troupe.sharding.internal.migration.copy.Copies;
 import io.troupe.sharding.internal.migration.copy.core.Copy;
-import io.troupe.sharding.internal.backup.cut.Cut;
-import io.troupe.sharding.internal.proto.cut.CutPosition;
-import io.troupe.sharding.internal.backup.cut.Cuts;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import io.troupe.sharding.internal.node.job.Job;
-import java.util.List;
-import io.troupe.sharding.internal.proto.migration.MigrationRecord;
-import java.util.Optional;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
-import io.troupe.sharding.internal.base.OwnStates;
-import io.troupe.sharding.internal.migration.copy.to.PluginDestination;
-import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
-import io.troupe.sharding.internal.base.ScratchSpace;
-import io.troupe.sharding.internal.proto.cut.ShardSummary;
-import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.migration.copy.core.Staging;
-import io.troupe.sharding.internal.migration.export.StoreReader;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.copy.to.ChangesDestination;
+import io.troupe.sharding.internal.migration.copy.to.PluginDestination;
+import io.troupe.sharding.internal.migration.export.StoreReader;
+import io.troupe.sharding.internal.migration.tables.ChangeLog;
+import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.cut.CutPosition;
+import io.troupe.sharding.internal.proto.cut.ShardSummary;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.shard.client.Shards;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * The rounds in which the database follows the store. Each takes a cut, and writes what has changed
@@ -46,14 +46,25 @@ final class ReverseCopy implements AutoCloseable {
   private final PluginDestination plugins;
   private final ChangesDestination changes;
 
-  ReverseCopy(ActorSystem<?> system, Copies copies, WorkerRecord record, OldDatabase database, DatabaseMarks marks) {
+  ReverseCopy(
+      ActorSystem<?> system,
+      Copies copies,
+      WorkerRecord record,
+      OldDatabase database,
+      DatabaseMarks marks) {
     StoreRecords store = new StoreRecords(record.shards());
     this.system = system;
     this.copies = copies;
     this.record = record;
     this.database = database;
     this.marks = marks;
-    this.plugins = new PluginDestination(system.classicSystem(), database.plugins(), database.tables(), store, /* isOnlyWriter= */ true);
+    this.plugins =
+        new PluginDestination(
+            system.classicSystem(),
+            database.plugins(),
+            database.tables(),
+            store,
+            /* isOnlyWriter= */ true);
     this.changes = new ChangesDestination(plugins, store, record.read().getCutoverMillis());
   }
 
@@ -73,7 +84,6 @@ final class ReverseCopy implements AutoCloseable {
     return BackupModule.backupsOf(system).cutsOf(shards.all());
   }
 
-
   /**
    * Gives the database every write that was acknowledged before this call. It pauses while an old
    * node projects, which would handle each event a second time, unless the operator has asked.
@@ -83,7 +93,9 @@ final class ReverseCopy implements AutoCloseable {
   void round(boolean comparesAll, Job job) throws IOException {
     MigrationRecord now = marks.check(ChangeLog.CUT_OVER);
     if (now.getHasOldNode() && !now.getRequest().getIsOpen()) {
-      throw new Refusal("a node of the old cluster still runs a projection: stop that node, and run `troupe migrate verify`");
+      throw new Refusal(
+          "a node of the old cluster still runs a projection: stop that node, and run `troupe"
+              + " migrate verify`");
     } else if (comparesAll || now.getComparesAll() || !now.hasBase() || !copyChanges(now, job)) {
       copyAll(now, job);
     }
@@ -102,7 +114,8 @@ final class ReverseCopy implements AutoCloseable {
     try (Staging staging = new Staging(changes, ScratchSpace.read(system.settings().config()));
         Copy copy = new Copy(staging, changes, refusals, job, OrderedTasks.unpaced())) {
       CutPosition position;
-      try (Cut cut = Blocking.await(cuts.takeRound(now.getBase().getCut(), record::giveWayToRequest))) {
+      try (Cut cut =
+          Blocking.await(cuts.takeRound(now.getBase().getCut(), record::giveWayToRequest))) {
         List<ShardSummary> summaries = summariesOf(cut, Optional.of(now.getBase()));
         if (!summaries.stream().allMatch(ShardSummary::getHasBase)) {
           return false;
@@ -123,11 +136,16 @@ final class ReverseCopy implements AutoCloseable {
 
   private void stage(Cut cut, CutPosition base, Staging staging, Job job) {
     List<Cut.Pages> shards =
-        IntStream.range(0, cut.shards()).mapToObj(shard -> cut.urgentChanges(shard, Cut.baseOf(base, shard))).toList();
-    List<CompletionStage<List<BackupRecord>>> firstPages = shards.stream().map(Cut.Pages::next).toList();
+        IntStream.range(0, cut.shards())
+            .mapToObj(shard -> cut.urgentChanges(shard, Cut.baseOf(base, shard)))
+            .toList();
+    List<CompletionStage<List<BackupRecord>>> firstPages =
+        shards.stream().map(Cut.Pages::next).toList();
     for (int shard = 0; shard < shards.size(); shard++) {
       Cut.Pages pages = shards.get(shard);
-      for (List<BackupRecord> page = Blocking.await(firstPages.get(shard)); ; page = Blocking.await(pages.next())) {
+      for (List<BackupRecord> page = Blocking.await(firstPages.get(shard));
+          ;
+          page = Blocking.await(pages.next())) {
         job.report(new Progress("reading the changes of shards", shard, shards.size()));
         page.stream()
             .filter(change -> !OwnStates.include(change.getState().getPersistenceId()))

@@ -1,36 +1,36 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.sharding.internal.node.job.Blocking;
-import io.troupe.sharding.internal.migration.tables.ChangeLog;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import java.io.IOException;
-import io.troupe.sharding.internal.node.job.Job;
-import java.util.List;
-import io.troupe.sharding.internal.proto.migration.MigrationRecord;
-import org.apache.pekko.persistence.query.Offset;
-import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.Migration.Option;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.migration.ProjectionOffsets.WayBack;
+import io.troupe.sharding.internal.migration.tables.ChangeLog;
+import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import io.troupe.sharding.internal.proto.rows.ReadCalls;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
-import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
-import org.apache.pekko.persistence.query.Sequence;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
 import java.util.SortedMap;
-import io.troupe.actors.spi.Stages;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.persistence.query.TimeBasedUUID;
 
-import io.troupe.sharding.Migration.Option;
-import io.troupe.sharding.internal.migration.ProjectionOffsets.WayBack;
-
 /**
- * The rollback after a cutover. It seals the store, and can be given up until it is {@code is_final}.
- * Only then does it change what the old cluster would find. All methods block.
+ * The rollback after a cutover. It seals the store, and can be given up until it is {@code
+ * is_final}. Only then does it change what the old cluster would find. All methods block.
  */
-record Rollback(WorkerRecord record, DatabaseMarks marks, ReverseCopy reverse, ProjectionOffsets offsets) {
+record Rollback(
+    WorkerRecord record, DatabaseMarks marks, ReverseCopy reverse, ProjectionOffsets offsets) {
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** A worker that has no offset yet cannot be seen, and gets so many pauses to store its first. */
@@ -51,16 +51,19 @@ record Rollback(WorkerRecord record, DatabaseMarks marks, ReverseCopy reverse, P
       record.update(next -> {
         marks.save(next).clearLeftBehind().addAllLeftBehind(unseen).clearWarnings();
         ends.forEach((tag, end) -> next.putOffsets(tag, textOf(end)));
-        ways.stream().filter(WayBack::isStuck).forEach(way -> next.addWarnings(behind(way) + ": set its offset yourself"));
+        ways.stream()
+            .filter(WayBack::isStuck)
+            .forEach(way -> next.addWarnings(behind(way) + ": set its offset yourself"));
       });
     }
     marks.remove();
-    record.answer(next -> next.setPhase(Phase.ROLLED_BACK).clearMarks().clearProblem().setHasOldNode(false));
+    record.answer(
+        next -> next.setPhase(Phase.ROLLED_BACK).clearMarks().clearProblem().setHasOldNode(false));
   }
 
   /**
-   * What may refuse the rollback comes before the seal where it can, and so costs no write. The last
-   * changes come behind it, as the writers of an overloaded store break the cuts.
+   * What may refuse the rollback comes before the seal where it can, and so costs no write. The
+   * last changes come behind it, as the writers of an overloaded store break the cuts.
    */
   private void prepare(StepOptions options, Job job) throws IOException, InterruptedException {
     MigrationRecord now = marks.check(ChangeLog.CUT_OVER);
@@ -101,18 +104,21 @@ record Rollback(WorkerRecord record, DatabaseMarks marks, ReverseCopy reverse, P
     }
   }
 
-
   private void awaitProjections(StepOptions options) throws InterruptedException {
     MigrationRecord now = record.read();
     SortedMap<String, Offset> ends = offsets.byTags().endsNow(now);
     List<WayBack> behind = List.of();
-    for (int pauses = 0; pauses < LEAST_PAUSES || (pauses < MAX_PAUSES && !behind.isEmpty()); pauses++) {
+    for (int pauses = 0;
+        pauses < LEAST_PAUSES || (pauses < MAX_PAUSES && !behind.isEmpty());
+        pauses++) {
       record.show(new Progress("waiting for the projections", 0, 0));
       Thread.sleep(PAUSE);
-      behind = offsets.waysBack(ends).stream()
-          .filter(way -> way.move().isEmpty() && !options.names(way.worker().name()))
-          .filter(way -> way.isStuck() || !now.getLeftWorkersList().contains(way.worker().name()))
-          .toList();
+      behind =
+          offsets.waysBack(ends).stream()
+              .filter(way -> way.move().isEmpty() && !options.names(way.worker().name()))
+              .filter(
+                  way -> way.isStuck() || !now.getLeftWorkersList().contains(way.worker().name()))
+              .toList();
     }
     MigrationStatus.requireNone(
         behind.stream()
@@ -121,7 +127,8 @@ record Rollback(WorkerRecord record, DatabaseMarks marks, ReverseCopy reverse, P
   }
 
   private static String behind(WayBack way) {
-    return "the worker %s has not handled the events after Troupe's offset %d".formatted(Printable.of(way.worker().name()), way.worker().offset());
+    return "the worker %s has not handled the events after Troupe's offset %d"
+        .formatted(Printable.of(way.worker().name()), way.worker().offset());
   }
 
   private static String textOf(Offset offset) {
@@ -131,5 +138,4 @@ record Rollback(WorkerRecord record, DatabaseMarks marks, ReverseCopy reverse, P
       default -> offset.toString();
     };
   }
-
 }

@@ -1,21 +1,22 @@
 package io.troupe.sharding.internal.migration;
 
+import io.troupe.sharding.Migration;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
+import io.troupe.sharding.internal.migration.tables.SliceOffsetTable;
+import io.troupe.sharding.internal.proto.migration.WorkerLag;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.proto.store.Slices;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import io.troupe.sharding.Migration;
 import java.util.Optional;
-import io.troupe.sharding.internal.proto.store.ReadByOffset;
-import io.troupe.sharding.internal.migration.tables.SliceOffsetTable;
-import io.troupe.sharding.internal.proto.store.Slices;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import io.troupe.sharding.internal.proto.migration.WorkerLag;
+import java.util.stream.Stream;
 
-import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
-
-/** The workers of R2DBC projections, whose offsets a cutover and a rollback replace. Methods block. */
+/**
+ * The workers of R2DBC projections, whose offsets a cutover and a rollback replace. Methods block.
+ */
 record SliceWorkers(SliceOffsetTable table, StoreRecords store) {
   List<WorkerLag> behindDatabase() {
     List<Worker> workers = table.workers();
@@ -24,20 +25,33 @@ record SliceWorkers(SliceOffsetTable table, StoreRecords store) {
 
   private WorkerLag lagOf(Worker worker, List<Worker> all) {
     if (!table.takesOtherOffsets()) {
-      return ProjectionOffsets.lag(worker, 0, "the database lacks the offset-table of R2DBC, which must take Troupe's offsets. Create it");
-    } else if (SliceOffsetTable.rangeOf(worker).isEmpty() && all.stream().filter(it -> it.projection().equals(worker.projection())).count() > 1) {
-      return ProjectionOffsets.lag(worker, 0, "its key does not end with its slices, as in carts-0-255");
+      return ProjectionOffsets.lag(
+          worker,
+          0,
+          "the database lacks the offset-table of R2DBC, which must take Troupe's offsets. Create"
+              + " it");
+    } else if (SliceOffsetTable.rangeOf(worker).isEmpty()
+        && all.stream().filter(it -> it.projection().equals(worker.projection())).count() > 1) {
+      return ProjectionOffsets.lag(
+          worker, 0, "its key does not end with its slices, as in carts-0-255");
     }
     long[] count = {0};
-    feedsOf(worker).forEach(feed -> table.listUnhandled(worker.projection(), feed, Migration.Worker.MAX_LAG, (_, _, _) -> count[0]++));
-    return ProjectionOffsets.lag(worker, count[0], count[0] == 0 ? "" : "it has not handled all events of its slices");
+    feedsOf(worker)
+        .forEach(feed ->
+            table.listUnhandled(
+                worker.projection(), feed, Migration.Worker.MAX_LAG, (_, _, _) -> count[0]++));
+    return ProjectionOffsets.lag(
+        worker, count[0], count[0] == 0 ? "" : "it has not handled all events of its slices");
   }
 
   private List<Slices> feedsOf(Worker worker) {
     return SliceOffsetTable.feedsOf(worker, table.typesOf(worker.projection()));
   }
 
-  /** A worker whose slices have no event, such as one that reads durable states, begins at the beginning. */
+  /**
+   * A worker whose slices have no event, such as one that reads durable states, begins at the
+   * beginning.
+   */
   void moveIn(Collection<String> left, long here) {
     table.workers().stream()
         .filter(worker -> !left.contains(worker.name()))
@@ -50,7 +64,8 @@ record SliceWorkers(SliceOffsetTable table, StoreRecords store) {
 
   List<ProjectionOffsets.WayBack> waysBack() {
     Map<String, Worker> workers = new TreeMap<>();
-    Stream.concat(table.workersAside().stream(), table.workersOnTroupe().stream()).forEach(it -> workers.put(it.name(), it));
+    Stream.concat(table.workersAside().stream(), table.workersOnTroupe().stream())
+        .forEach(it -> workers.put(it.name(), it));
     return workers.values().stream().map(this::wayBack).toList();
   }
 
@@ -60,13 +75,18 @@ record SliceWorkers(SliceOffsetTable table, StoreRecords store) {
     List<Slices> known = feedsOf(worker);
     List<Slices> feeds =
         known.isEmpty()
-            ? SliceOffsetTable.feedsOf(worker, table.types()).stream().filter(it -> hasEvent(List.of(it), offset - 1, offset)).toList()
+            ? SliceOffsetTable.feedsOf(worker, table.types()).stream()
+                .filter(it -> hasEvent(List.of(it), offset - 1, offset))
+                .toList()
             : known;
     boolean hasCaughtUp = !feeds.isEmpty() && !hasEvent(feeds, offset, Long.MAX_VALUE);
-    return new ProjectionOffsets.WayBack(worker, hasCaughtUp ? Optional.of(() -> table.moveBack(worker, feeds)) : Optional.empty());
+    return new ProjectionOffsets.WayBack(
+        worker, hasCaughtUp ? Optional.of(() -> table.moveBack(worker, feeds)) : Optional.empty());
   }
 
   private boolean hasEvent(List<Slices> feeds, long after, long to) {
-    return feeds.stream().anyMatch(it -> store.anyEvent(ReadByOffset.newBuilder().setSlices(it).build(), after, to, _ -> true));
+    return feeds.stream()
+        .anyMatch(it ->
+            store.anyEvent(ReadByOffset.newBuilder().setSlices(it).build(), after, to, _ -> true));
   }
 }

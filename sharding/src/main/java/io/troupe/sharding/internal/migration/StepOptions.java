@@ -21,7 +21,10 @@ record StepOptions(MigrationRequest request) {
     return request.getOptionsList().contains(option.name());
   }
 
-  /** Returns whether a worker, which is named PROJECTION/KEY, is left out by its name or its projection's. */
+  /**
+   * Returns whether a worker, which is named PROJECTION/KEY, is left out by its name or its
+   * projection's.
+   */
   boolean names(String worker) {
     return request.getLeftWorkersList().stream().anyMatch(name -> isNameOf(name, worker));
   }

@@ -1,37 +1,36 @@
 package io.troupe.sharding.internal.migration;
 
-import org.apache.pekko.actor.ActorSystem;
-import java.util.ArrayList;
-import io.troupe.sharding.internal.node.job.Blocking;
-import java.util.function.BooleanSupplier;
-import io.troupe.sharding.internal.proto.copy.CopiedJournal;
-import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
-import io.troupe.sharding.internal.migration.copy.Copies;
-import io.troupe.sharding.internal.migration.copy.store.CopyNotes;
-import io.troupe.sharding.internal.migration.tables.EventTable;
-import java.util.HashSet;
+import io.troupe.sharding.Migration;
 import io.troupe.sharding.internal.base.pekko.JournalClient;
+import io.troupe.sharding.internal.migration.copy.Copies;
+import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
+import io.troupe.sharding.internal.migration.copy.store.CopyNotes;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.source.OtherPlugins;
+import io.troupe.sharding.internal.migration.source.SourceIndex;
+import io.troupe.sharding.internal.migration.tables.EventTable;
+import io.troupe.sharding.internal.migration.tables.OffsetTable;
+import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
+import io.troupe.sharding.internal.migration.tables.OrderedEventTable;
+import io.troupe.sharding.internal.migration.tables.StateTable;
+import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.proto.copy.CopiedJournal;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.proto.migration.WorkerLag;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import io.troupe.sharding.Migration;
-import io.troupe.sharding.internal.proto.migration.MigrationRecord;
-import org.jspecify.annotations.Nullable;
-import org.apache.pekko.persistence.query.Offset;
-import io.troupe.sharding.internal.migration.tables.OffsetTable;
 import java.util.Optional;
-import io.troupe.sharding.internal.migration.tables.OrderedEventTable;
-import io.troupe.sharding.internal.migration.source.OtherPlugins;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-import org.apache.pekko.persistence.query.Sequence;
 import java.util.Set;
 import java.util.SortedMap;
-import io.troupe.sharding.internal.migration.source.SourceIndex;
-import io.troupe.sharding.internal.migration.tables.StateTable;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
-import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
-import io.troupe.sharding.internal.proto.migration.WorkerLag;
-
-import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
+import java.util.function.BooleanSupplier;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The workers of JDBC and Slick projections. Pekko does not store a worker's tag. Most workers have
@@ -46,7 +45,9 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
     return database.plugins().journal().orElse("");
   }
 
-  /** Returns the database's offset of each tag's last event, as the last copy into the store saw it. */
+  /**
+   * Returns the database's offset of each tag's last event, as the last copy into the store saw it.
+   */
   SortedMap<String, Offset> endsAtCopy() {
     return Copies.offsetsIn(Blocking.await(CopiedOffsets.read(store.shards())), journal());
   }
@@ -58,21 +59,29 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
   /**
    * Returns how far each worker is behind the database.
    *
-   * @param reached gets, for some tags, an offset before the tag's end after which a query gets nothing
+   * @param reached gets, for some tags, an offset before the tag's end after which a query gets
+   *     nothing
    */
   List<WorkerLag> behindDatabase(StepOptions options, Map<String, Long> reached) {
-    List<Worker> workers = database.tables().offsets().stream().flatMap(table -> table.workers().stream()).toList();
+    List<Worker> workers =
+        database.tables().offsets().stream().flatMap(table -> table.workers().stream()).toList();
     Map<String, Offset> ends = workers.isEmpty() ? Map.of() : endsAtCopy();
     return workers.stream()
-        .map(it -> options.names(it.name()) ? ProjectionOffsets.lag(it, 0, "it is left out") : lagOf(it, ends, reached))
+        .map(it ->
+            options.names(it.name())
+                ? ProjectionOffsets.lag(it, 0, "it is left out")
+                : lagOf(it, ends, reached))
         .toList();
   }
 
   private WorkerLag lagOf(Worker worker, Map<String, Offset> ends, Map<String, Long> reached) {
     long offset = worker.offset();
     if (offset >= CopiedOffsets.LEAST_OWN_OFFSET) {
-      return ProjectionOffsets.lag(worker, 0,
-          "it has an offset of an earlier store of Troupe, and would handle all events again. Set the ordering of the last event that it has handled");
+      return ProjectionOffsets.lag(
+          worker,
+          0,
+          "it has an offset of an earlier store of Troupe, and would handle all events again. Set"
+              + " the ordering of the last event that it has handled");
     } else if (readsStates(worker, ends)) {
       return ProjectionOffsets.lag(worker, 0, "");
     }
@@ -86,25 +95,35 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
     }
     long last = ends.values().stream().mapToLong(TagWorkers::numberOf).max().orElse(0);
     if (!ends.keySet().containsAll(tags) && ends.size() == CopyNotes.MAX_TAGS) {
-      return ProjectionOffsets.lag(worker, 0, "the store has no room for the offset of its tag, so it would handle all events again");
-    } else if (tags.isEmpty() && journals().stream().allMatch(table -> table.lastOrdering() < offset)) {
-      return ProjectionOffsets.lag(worker, 0, "its offset lies beyond the last event, so it may read another journal");
+      return ProjectionOffsets.lag(
+          worker,
+          0,
+          "the store has no room for the offset of its tag, so it would handle all events again");
+    } else if (tags.isEmpty()
+        && journals().stream().allMatch(table -> table.lastOrdering() < offset)) {
+      return ProjectionOffsets.lag(
+          worker, 0, "its offset lies beyond the last event, so it may read another journal");
     }
     long least = Long.MAX_VALUE;
     for (String tag : tags.isEmpty() ? Set.of(ANY_TAG) : tags) {
       long lag = countAfter(tag, offset, tag.equals(ANY_TAG) ? last : numberOf(ends.get(tag)));
       least = Math.min(least, lag);
-      (tag.equals(ANY_TAG) ? ends.keySet() : Set.of(tag)).stream()
-          .filter(it -> lag == 0 && numberOf(ends.get(it)) > offset)
-          .forEach(it -> reached.merge(it, offset, Math::min));
+      (tag.equals(ANY_TAG) ? ends.keySet() : Set.of(tag))
+          .stream()
+              .filter(it -> lag == 0 && numberOf(ends.get(it)) > offset)
+              .forEach(it -> reached.merge(it, offset, Math::min));
     }
-    String problem = tags.isEmpty() ? "its tag is not known, and events follow its offset %d" : "it has not handled the events after offset %d";
+    String problem =
+        tags.isEmpty()
+            ? "its tag is not known, and events follow its offset %d"
+            : "it has not handled the events after offset %d";
     return ProjectionOffsets.lag(worker, least, least == 0 ? "" : problem.formatted(offset));
   }
 
   private boolean readsStates(Worker worker, Map<String, Offset> ends) {
     return !ends.containsKey(worker.key())
-        && database.tables().all(StateTable.class).stream().anyMatch(table -> table.tags().has(worker.key()));
+        && database.tables().all(StateTable.class).stream()
+            .anyMatch(table -> table.tags().has(worker.key()));
   }
 
   private List<OrderedEventTable> journals() {
@@ -118,22 +137,30 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
   /** Counts from the first event that a query gives. */
   private long countAfter(String tag, long offset, long end) {
     long[] count = {0};
-    scan(offset, end, (id, number, found, _) -> {
-      if (!found.isEmpty() && (tag.equals(ANY_TAG) || tag.equals(found)) && (count[0] > 0 || !isDropped(id, number))) {
-        count[0]++;
-      }
-    }, () -> count[0] < Migration.Worker.MAX_LAG);
+    scan(
+        offset,
+        end,
+        (id, number, found, _) -> {
+          if (!found.isEmpty()
+              && (tag.equals(ANY_TAG) || tag.equals(found))
+              && (count[0] > 0 || !isDropped(id, number))) {
+            count[0]++;
+          }
+        },
+        () -> count[0] < Migration.Worker.MAX_LAG);
     return count[0];
   }
 
   /** Returns whether the adapters make nothing of an event, so that no worker stores its offset. */
   private boolean isDropped(String id, long number) {
     String plugin = database.pluginsOf(id).journal().orElseThrow();
-    JournalClient journal = new JournalClient(system, OldDatabase.withUsersIds(plugin), OtherPlugins.TIMEOUT);
+    JournalClient journal =
+        new JournalClient(system, OldDatabase.withUsersIds(plugin), OtherPlugins.TIMEOUT);
     try {
       return store.events(id, number, number).stream()
           .map(event -> new StoredObjects(system).event(id, event))
-          .anyMatch(event -> StoredObjects.orRefuse("event", () -> journal.adaptForReading(event)).isEmpty());
+          .anyMatch(event ->
+              StoredObjects.orRefuse("event", () -> journal.adaptForReading(event)).isEmpty());
     } catch (RefusedIdException _) {
       return false;
     }
@@ -145,15 +172,20 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
     if (!now.hasAtCutover()) { // the database has gone back, and may have given other orderings
       ends.replaceAll((_, end) -> end instanceof Sequence ? Offset.sequence(0) : end);
     }
-    SourceIndex.of(system, database.plugins(), database.tables()).scan(now.getAtCutover().getEvent(), (_, _, tag, offset) -> {
-      if (!tag.isEmpty() && (ends.size() < CopyNotes.MAX_TAGS || ends.containsKey(tag))) {
-        ends.put(tag, offset);
-      }
-    });
+    SourceIndex.of(system, database.plugins(), database.tables())
+        .scan(
+            now.getAtCutover().getEvent(),
+            (_, _, tag, offset) -> {
+              if (!tag.isEmpty() && (ends.size() < CopyNotes.MAX_TAGS || ends.containsKey(tag))) {
+                ends.put(tag, offset);
+              }
+            });
     return ends;
   }
 
-  /** Returns the way back of each worker that has an offset of the store, or is about to get one. */
+  /**
+   * Returns the way back of each worker that has an offset of the store, or is about to get one.
+   */
   List<ProjectionOffsets.WayBack> waysBack(Map<String, Offset> ends) {
     CopiedJournal notes =
         CopiedOffsets.journalsIn(Blocking.await(CopiedOffsets.read(store.shards())))
@@ -162,9 +194,12 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
     for (OffsetTable table : database.tables().offsets()) {
       for (Worker worker : table.workers()) {
         if (worker.offset() >= CopiedOffsets.LEAST_OWN_OFFSET) {
-          Optional<Long> offset = readsStates(worker, ends) ? Optional.of(0L) : offsetInDatabase(worker, ends);
-          ways.add(new ProjectionOffsets.WayBack(worker, offset.map(it -> () -> table.set(worker, it))));
-        } else if (notes.containsTags(worker.key()) && hasEventAfter(worker.key(), notes.getTagsOrThrow(worker.key()).getHere())) {
+          Optional<Long> offset =
+              readsStates(worker, ends) ? Optional.of(0L) : offsetInDatabase(worker, ends);
+          ways.add(
+              new ProjectionOffsets.WayBack(worker, offset.map(it -> () -> table.set(worker, it))));
+        } else if (notes.containsTags(worker.key())
+            && hasEventAfter(worker.key(), notes.getTagsOrThrow(worker.key()).getHere())) {
           ways.add(new ProjectionOffsets.WayBack(worker, Optional.empty()));
         }
       }
@@ -178,14 +213,26 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
     List<String> tags =
         ends.containsKey(worker.key())
             ? List.of(worker.key())
-            : ends.keySet().stream().filter(tag -> store.anyEvent(StoreRecords.tagged(tag), offset - 1, offset, _ -> true)).toList();
-    if (tags.isEmpty() && journals().size() == 1 && ends.keySet().stream().noneMatch(tag -> hasEventAfter(tag, offset))) {
+            : ends.keySet().stream()
+                .filter(
+                    tag -> store.anyEvent(StoreRecords.tagged(tag), offset - 1, offset, _ -> true))
+                .toList();
+    if (tags.isEmpty()
+        && journals().size() == 1
+        && ends.keySet().stream().noneMatch(tag -> hasEventAfter(tag, offset))) {
       return Optional.of(journals().getFirst().lastOrdering());
     }
-    return tags.stream().filter(tag -> !hasEventAfter(tag, offset)).map(tag -> numberOf(ends.get(tag))).min(Long::compare);
+    return tags.stream()
+        .filter(tag -> !hasEventAfter(tag, offset))
+        .map(tag -> numberOf(ends.get(tag)))
+        .min(Long::compare);
   }
 
   private boolean hasEventAfter(String tag, long offset) {
-    return store.anyEvent(StoreRecords.tagged(tag), offset, Long.MAX_VALUE, it -> !isDropped(it.getPersistenceId(), it.getNumber()));
+    return store.anyEvent(
+        StoreRecords.tagged(tag),
+        offset,
+        Long.MAX_VALUE,
+        it -> !isDropped(it.getPersistenceId(), it.getNumber()));
   }
 }

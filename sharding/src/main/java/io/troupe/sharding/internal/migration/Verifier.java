@@ -1,14 +1,12 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.sharding.internal.migration.tables.Tables;
-
-import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import io.troupe.sharding.internal.migration.rehearsal.RehearsalPlan;
 import io.troupe.sharding.internal.migration.rehearsal.RehearsalRun;
+import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.proto.migration.MigrationVerification;
 import java.io.IOException;
@@ -27,12 +25,18 @@ import org.apache.pekko.actor.typed.Behavior;
  */
 record Verifier(ActorSystem<?> system) {
   /** Blocks, perhaps for hours. */
-  MigrationVerification run(OldDatabase database, Job job, boolean databaseFollows) throws IOException {
+  MigrationVerification run(OldDatabase database, Job job, boolean databaseFollows)
+      throws IOException {
     boolean copiesBytes = database.tables().obstacle(Tables.Use.READING).isEmpty();
     var types = types();
     RehearsalRun run =
         new RehearsalRun(
-            system, RehearsalPlan.ofAll(database.plugins(), types), database::pluginsOf, job, databaseFollows, copiesBytes);
+            system,
+            RehearsalPlan.ofAll(database.plugins(), types),
+            database::pluginsOf,
+            job,
+            databaseFollows,
+            copiesBytes);
     Rehearsal.Result result = run.run();
     MigrationVerification.Builder found =
         MigrationVerification.newBuilder()

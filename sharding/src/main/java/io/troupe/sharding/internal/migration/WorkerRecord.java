@@ -1,20 +1,18 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.sharding.internal.node.job.Blocking;
-import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.migration.MigrationRecordOrBuilder;
-import io.troupe.sharding.internal.base.NodeRun;
-import io.troupe.sharding.internal.node.plugins.journal.Results;
-import io.troupe.sharding.internal.proto.store.Seal;
 import io.troupe.actors.spi.Stages;
-
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.node.MigrationGate.Stored;
+import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
-import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
+import io.troupe.sharding.internal.proto.migration.MigrationRecordOrBuilder;
 import io.troupe.sharding.internal.proto.migration.MigrationStep;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Seal;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -88,19 +86,29 @@ final class WorkerRecord {
 
   /** Throws if another request waits for the worker. Does not block. */
   void giveWayToRequest() {
-    if (store.gate().known().filter(now -> now.getRequest().getIsOpen() && !isAsked(now)).isPresent()) {
+    if (store
+        .gate()
+        .known()
+        .filter(now -> now.getRequest().getIsOpen() && !isAsked(now))
+        .isPresent()) {
       throw new Refusal("the copy has given way to another step");
     }
   }
 
   /**
-   * Has all shards refuse the writes of earlier copies, and perhaps those of the application. A seal
-   * has a revision of the record as its number, so that a late one has no effect. Returns that.
+   * Has all shards refuse the writes of earlier copies, and perhaps those of the application. A
+   * seal has a revision of the record as its number, so that a late one has no effect. Returns
+   * that.
    */
   long seal(boolean isSealed) {
-    long number = update(next -> next.setPhase(isSealed ? Phase.ROLLING_BACK : next.getPhase())).revision();
-    Command seal = Command.newBuilder().setSeal(Seal.newBuilder().setNumber(number).setIsSealed(isSealed)).build();
-    Blocking.await(Stages.all(shards().all().stream().map(shard -> shard.write(seal)))).forEach(Results::done);
+    long number =
+        update(next -> next.setPhase(isSealed ? Phase.ROLLING_BACK : next.getPhase())).revision();
+    Command seal =
+        Command.newBuilder()
+            .setSeal(Seal.newBuilder().setNumber(number).setIsSealed(isSealed))
+            .build();
+    Blocking.await(Stages.all(shards().all().stream().map(shard -> shard.write(seal))))
+        .forEach(Results::done);
     return number;
   }
 
@@ -121,7 +129,6 @@ final class WorkerRecord {
       }
     };
   }
-
 
   /** Stores the progress. */
   void show(Progress progress) {

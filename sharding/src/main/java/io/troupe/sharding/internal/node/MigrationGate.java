@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,9 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
  * has data, as after a restore. Thread-safe.
  */
 public final class MigrationGate {
+  /** The key that has the ids of the real plugins with data, by their kind. */
+  public static final String SOURCES = "troupe-replaced-sources";
+
   private static final Logger LOG = LoggerFactory.getLogger(MigrationGate.class);
   private static final Duration INTERVAL = Duration.ofMillis(250);
   private static final Set<Phase> OPEN =
@@ -53,6 +57,7 @@ public final class MigrationGate {
   public record Stored(long revision, MigrationRecord record) {}
 
   private final boolean isEnabled;
+  private final List<String> replaced;
 
   /** Notes that the store is open for good, so that a start depends on no single shard. */
   private final Path file;
@@ -69,6 +74,13 @@ public final class MigrationGate {
    */
   MigrationGate(Config config, Path file, LongSupplier store, Executor io) {
     this.isEnabled = SwitchSettings.read(config).replacesPlugins();
+    this.replaced =
+        Stream.of("JOURNAL", "SNAPSHOT_STORE", "STATE_STORE")
+            .map(kind -> SOURCES + "." + kind)
+            .filter(config::hasPath)
+            .flatMap(key -> config.getStringList(key).stream())
+            .map(id -> id.substring(id.indexOf('.') + 1))
+            .toList();
     this.file = file;
     this.store = store;
     this.io = io;
@@ -104,7 +116,7 @@ public final class MigrationGate {
 
   /** Returns whether this node keeps the application from the store, or may do so yet. */
   public boolean isClosed() {
-    return known().filter(record -> OPEN.contains(record.getPhase())).isEmpty();
+    return known().filter(this::isOpen).isEmpty();
   }
 
   /** Gives a watcher the record several times a second, on any thread. It must not block. */
@@ -114,11 +126,7 @@ public final class MigrationGate {
 
   /** Returns why the application cannot use the store, and what to do; empty if it can. */
   public List<Finding> problems() {
-    return known()
-        .filter(record -> !OPEN.contains(record.getPhase()))
-        .map(MigrationGate::problemOf)
-        .stream()
-        .toList();
+    return known().filter(record -> !isOpen(record)).map(this::problemOf).stream().toList();
   }
 
   /** Returns why this node should get no requests. */
@@ -128,8 +136,25 @@ public final class MigrationGate {
         : problems().stream().map(Finding::line).toList();
   }
 
-  private static Finding problemOf(MigrationRecord record) {
+  /** Returns the ids of the plugins with data that this node replaces. */
+  public List<String> replaced() {
+    return replaced;
+  }
+
+  /** A plugin that a node replaces only since the cutover was not copied. */
+  private boolean isOpen(MigrationRecord record) {
+    return OPEN.contains(record.getPhase())
+        && (record.getReplacedCount() == 0 || record.getReplacedList().containsAll(replaced));
+  }
+
+  private Finding problemOf(MigrationRecord record) {
     return switch (record.getPhase()) {
+      case CUT_OVER, ROLLING_BACK, COMPLETE ->
+          FindingCode.STORE_CLOSED.of(
+              "this node replaces %s, but the migration has copied only %s"
+                  .formatted(replaced, record.getReplacedList()),
+              "in troupe.sharding.switch.replaces, put a minus before each other plugin. `troupe"
+                  + " copy` can then bring its data");
       case WAITING ->
           FindingCode.STORE_CLOSED.of(
               "the store is closed, as it lacks the data of the plugins in"
@@ -243,7 +268,7 @@ public final class MigrationGate {
   public Stored note(Stored stored) {
     boolean wasClosed = known != null && isClosed();
     MigrationRecord newest = keepNewer(stored).record();
-    if (OPEN.contains(newest.getPhase()) && opened.complete(true) && wasClosed) {
+    if (isOpen(newest) && opened.complete(true) && wasClosed) {
       LOG.info("The store is open");
     }
     watchers.forEach(watcher -> watcher.accept(newest));

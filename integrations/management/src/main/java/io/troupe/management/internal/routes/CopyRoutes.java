@@ -47,7 +47,7 @@ public final class CopyRoutes {
     // docs/migrate/export.md.
     router.post("/troupe/copy", this::copyTo);
     // Takes `{journal?, snapshotStore?, stateStore?, readJournal?, types?[], splitTags?[], tags?[],
-    // ids?[], idList?, leaveUnlistedIds?, changes?}`, which are the options of
+    // ids?[], idList?, leaveUnlistedIds?}`, which are the options of
     // `troupe copy`. An empty `tags` says that there are none. Starts a job with the result of an
     // export.
     router.post("/troupe/copy-from", this::copyFrom);

@@ -48,21 +48,25 @@ public final class MigrationRoutes {
 
   public void addTo(Router router) {
     // Answers the migration: `{phase, node, progress, lagMillis, problem, verification,
-    // refusedCount, refused{id: reason}, warnings[], hasTriggers, workers[{name, lag, problem}], obstacles[],
+    // refusedCount, refused{id: reason}, warnings[], hasTriggers, workers[{name, lag, problem}],
+    // obstacles[],
     // offsets{tag: offset}, statements[], next}`.
     // Ids, tags and values need the role read. See docs/migrate/steps.md.
     router.get("/troupe/migration", Access.WATCH, this::show);
-    // Takes `{tags?[], noTags?, leaveUnlistedIds?, noTriggers?}`, which are the options of `troupe migrate
+    // Takes `{tags?[], noTags?, leaveUnlistedIds?, noTriggers?}`, which are the options of `troupe
+    // migrate
     // start`.
     // Starts a job with the migration as its result.
     router.post("/troupe/migration/start", this::start);
     // Starts a job with the migration as its result, also if the job finds differences.
     router.post(
         "/troupe/migration/verify", call -> begin(call, "verify", ShardingAdmin::verifyMigration));
-    // Takes `{unverified?, noFollow?, leaveRefusedIds?, leaveProjections?, leaveWorkers?[]}`. Starts a job with the
+    // Takes `{unverified?, noFollow?, leaveRefusedIds?, leaveProjections?, leaveWorkers?[]}`.
+    // Starts a job with the
     // migration as its result.
     router.post("/troupe/migration/cutover", this::cutOver);
-    // Takes `{leaveSendsAndTimers?, leaveRefusedIds?, leaveProjections?, leaveWorkers?[]}`. Starts a job with the
+    // Takes `{leaveSendsAndTimers?, leaveRefusedIds?, leaveProjections?, leaveWorkers?[]}`. Starts
+    // a job with the
     // migration as its result.
     router.post("/troupe/migration/rollback", this::rollBack);
     // Takes `{leaveRefusedIds?}`. Starts a job with the migration as its result.
@@ -96,14 +100,17 @@ public final class MigrationRoutes {
   }
 
   private CompletionStage<HttpResponse> cutOver(Call call) {
-    Body body = Body.of(call, "unverified", "noFollow", "leaveRefusedIds", "leaveProjections", "leaveWorkers");
+    Body body =
+        Body.of(
+            call, "unverified", "noFollow", "leaveRefusedIds", "leaveProjections", "leaveWorkers");
     Set<Option> options = optionsOf(body);
     Set<String> left = Set.copyOf(body.optionalTexts("leaveWorkers").orElse(List.of()));
     return begin(call, "cutover", (admin, progress) -> admin.cutOver(options, left, progress));
   }
 
   private CompletionStage<HttpResponse> rollBack(Call call) {
-    Body body = Body.of(call, "leaveSendsAndTimers", "leaveRefusedIds", "leaveProjections", "leaveWorkers");
+    Body body =
+        Body.of(call, "leaveSendsAndTimers", "leaveRefusedIds", "leaveProjections", "leaveWorkers");
     Set<Option> options = optionsOf(body);
     Set<String> left = Set.copyOf(body.optionalTexts("leaveWorkers").orElse(List.of()));
     return begin(call, "rollback", (admin, progress) -> admin.rollBack(options, left, progress));

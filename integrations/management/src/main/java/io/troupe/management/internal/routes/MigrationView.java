@@ -69,8 +69,13 @@ record MigrationView(
         showsData ? now.refused() : Map.of(),
         showsData ? now.warnings() : List.of(),
         now.hasTriggers(),
-        now.workers().stream().filter(_ -> showsData).map(it -> new WorkerView(it.name(), it.lag(), it.problem().orElse(null))).toList(),
-        now.obstacles().stream().map(why -> showsData ? why : "an obstacle that the role read shows").toList(),
+        now.workers().stream()
+            .filter(_ -> showsData)
+            .map(it -> new WorkerView(it.name(), it.lag(), it.problem().orElse(null)))
+            .toList(),
+        now.obstacles().stream()
+            .map(why -> showsData ? why : "an obstacle that the role read shows")
+            .toList(),
         showsData ? now.offsets() : Map.of(),
         showsData ? now.statements() : List.of(),
         now.next());

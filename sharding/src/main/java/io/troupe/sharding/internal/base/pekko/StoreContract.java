@@ -41,8 +41,11 @@ public enum StoreContract {
   REPLACED_PLUGINS(
       "troupe.sharding.switch.replaces",
       Artifact.SHARDING,
-      "SystemConfig",
-      system -> SystemConfig.check(system)),
+      "HeldPermits SystemConfig",
+      system -> {
+        HeldPermits.check();
+        SystemConfig.check(system);
+      }),
   COPIES(
       "copies from and into other plugins",
       Artifact.SHARDING,

@@ -6,6 +6,7 @@ import io.troupe.actors.spi.ConfigLists;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.base.StoreSettings;
+import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.cluster.ring.FoundingRule;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.RingSettings;
@@ -84,7 +85,8 @@ record BootstrapSettings(
         hasCluster ? timeToWait(config) : Duration.ZERO,
         !config.hasPath(MAY_FORM) || config.getBoolean(MAY_FORM),
         !startsTroupe(config) || (!hasNodeId && !store.flag("auto-start")),
-        config.getString("pekko.persistence.journal.plugin").startsWith("troupe.sharding."),
+        config.getString("pekko.persistence.journal.plugin").startsWith("troupe.sharding.")
+            || SwitchSettings.read(config).replacesPlugins(),
         config.getBoolean("pekko.remote.artery.untrusted-mode"));
   }
 

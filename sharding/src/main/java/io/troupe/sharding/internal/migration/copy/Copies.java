@@ -1,9 +1,5 @@
 package io.troupe.sharding.internal.migration.copy;
 
-import java.util.ArrayList;
-import io.troupe.sharding.internal.migration.copy.from.ChangedIds;
-import java.util.function.Consumer;
-
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.base.OwnStates;
@@ -20,6 +16,7 @@ import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
 import io.troupe.sharding.internal.migration.copy.file.ProjectionImport;
 import io.troupe.sharding.internal.migration.copy.file.RowImport;
 import io.troupe.sharding.internal.migration.copy.from.AdapterCheck;
+import io.troupe.sharding.internal.migration.copy.from.ChangedIds;
 import io.troupe.sharding.internal.migration.copy.from.EntityReads;
 import io.troupe.sharding.internal.migration.copy.from.PluginSource;
 import io.troupe.sharding.internal.migration.copy.from.ReadJournalEvents;
@@ -42,7 +39,6 @@ import io.troupe.sharding.internal.migration.source.KnownJournal;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.migration.source.QueryIndex;
 import io.troupe.sharding.internal.migration.source.SourceIndex;
-import io.troupe.sharding.internal.migration.tables.Collations;
 import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.job.Blocking;
@@ -58,11 +54,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
@@ -181,7 +179,9 @@ public final class Copies {
   }
 
   /** Does the same through tables that stay open, also into a store that is closed. */
-  public Copied copyFrom(CopySource source, Tables tables, StoreRecords records, Round round, Job job) throws IOException {
+  public Copied copyFrom(
+      CopySource source, Tables tables, StoreRecords records, Round round, Job job)
+      throws IOException {
     SourceIndex index = indexOf(source, tables);
     Optional<SourceEvents> events =
         source
@@ -217,7 +217,8 @@ public final class Copies {
             new Tables(system, CopySource.empty()),
             Optional.of(events),
             new StoreRecords(Blocking.await(store.shards().open()), /* leavesOutErased= */ true),
-            Round.ofAll(), job);
+            Round.ofAll(),
+            job);
     return new Copied(copied.ids(), copied.events(), copied.refused());
   }
 
@@ -226,7 +227,8 @@ public final class Copies {
       SourceIndex index,
       Tables tables,
       Optional<SourceEvents> events,
-      StoreRecords records, Round round,
+      StoreRecords records,
+      Round round,
       Job job)
       throws IOException {
     String journal = source.journal().orElse("");
@@ -248,7 +250,9 @@ public final class Copies {
       EntityReads reads =
           new EntityReads(
               system, source, events, tables, staging.spool(), store.shards().maxObjectBytes());
-      PluginSource plugins = new PluginSource(source, index, tables.collations(), reads, records, staging, refusals, job, notes);
+      PluginSource plugins =
+          new PluginSource(
+              source, index, tables.collations(), reads, records, staging, refusals, job, notes);
       List<String> warnings = new ArrayList<>();
       if (records.isMirror() && round.changed().isEmpty()) {
         notes.startOver();
@@ -260,7 +264,10 @@ public final class Copies {
       copy.check();
       Copied copied = copy.write();
       warnings.addAll(records.isMirror() ? List.of() : destination.warnings());
-      warnings.addAll(journal.isEmpty() && types.isAll() ? List.of() : notes.save(Optional.of(copied), store.run()));
+      warnings.addAll(
+          journal.isEmpty() && types.isAll()
+              ? List.of()
+              : notes.save(Optional.of(copied), store.run()));
       return withWarnings(copied, warnings);
     }
   }
@@ -296,13 +303,10 @@ public final class Copies {
     return reader.onLatestCut(() -> {
       try (Tables tables = new Tables(system, plugins);
           PluginDestination destination =
-              new PluginDestination(
-                  system, plugins, tables, records, /* isOnlyWriter= */ false)) {
+              new PluginDestination(system, plugins, tables, records, /* isOnlyWriter= */ false)) {
         RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
         DestinationIndex index = new DestinationIndex(system, plugins, tables);
-        Copied copied =
-            copyTo(
-                plugins, destination, tables, index, rows, new Refusals(), job);
+        Copied copied = copyTo(plugins, destination, tables, index, rows, new Refusals(), job);
         copied = withWarnings(copied, index.noteOffsets(records, store.run(), job));
         return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
       }
@@ -313,11 +317,7 @@ public final class Copies {
    * Copies all but the ids that are refused already, and leaves the store's notes of offsets alone.
    */
   public Copied copyTo(
-      CopySource plugins,
-      Destination destination,
-      Tables tables,
-      Refusals refusals,
-      Job job)
+      CopySource plugins, Destination destination, Tables tables, Refusals refusals, Job job)
       throws IOException {
     RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), /* mayWait= */ true);
     return reader.onLatestCut(() ->

@@ -1,12 +1,8 @@
 package io.troupe.sharding.internal.migration.rehearsal;
 
-import io.troupe.sharding.CopySource;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.Map;
-
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.base.StateComparison;
 import io.troupe.sharding.internal.base.pekko.TrialRecovery;
 import io.troupe.sharding.internal.base.pekko.TrialRecovery.Limit;
@@ -17,10 +13,13 @@ import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.node.plugins.journal.Results;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -63,7 +62,11 @@ final class BothSides {
   /** One side of an id, with the plugins of the source that have the id. */
   private record Side(String id, CopySource source, Stores stores) {}
 
-  BothSides(ActorSystem<?> system, RehearsalPlan plan, Function<String, CopySource> pluginsOf, boolean sourceFollows) {
+  BothSides(
+      ActorSystem<?> system,
+      RehearsalPlan plan,
+      Function<String, CopySource> pluginsOf,
+      boolean sourceFollows) {
     this.system = system;
     this.plan = plan;
     this.sourceFollows = sourceFollows;
@@ -76,7 +79,8 @@ final class BothSides {
 
   private Stores storesOf(CopySource source) {
     return sources.computeIfAbsent(
-        List.of(source.journal(), source.snapshotStore(), source.stateStore()), _ -> new SourceStores(system.classicSystem(), source));
+        List.of(source.journal(), source.snapshotStore(), source.stateStore()),
+        _ -> new SourceStores(system.classicSystem(), source));
   }
 
   private Side sideOf(String id, boolean isLeader) {
@@ -86,7 +90,7 @@ final class BothSides {
 
   CompletionStage<Trial> begin(String id) {
     CompletableFuture<Recovered> first = recover(sideOf(id, /* isLeader= */ false), Limit.NONE);
- Side leader = sideOf(id, /* isLeader= */ true);
+    Side leader = sideOf(id, /* isLeader= */ true);
     CompletableFuture<Recovered> second =
         first.handle((_, _) -> id).thenCompose(_ -> recover(leader, Limit.NONE));
     return second.handle((_, _) -> new Trial(id, first, second));
@@ -95,13 +99,14 @@ final class BothSides {
   private CompletableFuture<Recovered> recover(Side side, Limit limit) {
     return ReplicaHost.get(system)
         .pace()
-        .runSmall(BackgroundWork.SEARCHES, () -> recoverNow(side.id, side.source, side.stores, limit))
+        .runSmall(
+            BackgroundWork.SEARCHES, () -> recoverNow(side.id, side.source, side.stores, limit))
         .toCompletableFuture();
   }
 
-  private CompletionStage<Recovered> recoverNow(String id, CopySource source, Stores stores, Limit limit) {
-    StoredRecovery stored =
-        new StoredRecovery(system.classicSystem(), source, stores, limit);
+  private CompletionStage<Recovered> recoverNow(
+      String id, CopySource source, Stores stores, Limit limit) {
+    StoredRecovery stored = new StoredRecovery(system.classicSystem(), source, stores, limit);
     if (plan.lacksBehavior(id)) {
       return stored.run(id);
     }
@@ -156,7 +161,8 @@ final class BothSides {
 
   /** Compares at the number of the side that follows; empty if the retention was faster. */
   private Optional<Outcome> compareEarlier(String id, Recovered following, Recovered leading) {
-    Recovered earlier = recoverWhole(sideOf(id, /* isLeader= */ true), following, leading).orElse(null);
+    Recovered earlier =
+        recoverWhole(sideOf(id, /* isLeader= */ true), following, leading).orElse(null);
     if (earlier == null) {
       return Optional.empty();
     }
@@ -176,8 +182,7 @@ final class BothSides {
    * Recovers a side no further than the other one; empty if events are missing that the side's
    * newest recovery has not missed.
    */
-  private Optional<Recovered> recoverWhole(
-      Side side, Recovered other, Recovered newest) {
+  private Optional<Recovered> recoverWhole(Side side, Recovered other, Recovered newest) {
     return Blocking.await(
             recover(side, new Limit(other.snapshot(), other.number()))
                 .handle((recovered, _) -> Optional.ofNullable(recovered)))

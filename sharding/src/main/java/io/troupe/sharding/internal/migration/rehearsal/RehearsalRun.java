@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.migration.rehearsal;
 
-import java.util.function.Function;
-
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
@@ -29,6 +27,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** One rehearsal. It blocks the job's thread, on which it also compares the states. */

@@ -28,7 +28,6 @@ record StoredRecovery(
   /** Of a longer replay, the earlier events are only counted. */
   private static final int MAX_EVENTS = 10_000;
 
-
   private record Replay(Optional<Object> snapshot, long eventCount, List<Object> events) {}
 
   CompletionStage<Recovered> run(String id) {
@@ -84,7 +83,10 @@ record StoredRecovery(
     return plugin.config().orElse(ConfigFactory.empty());
   }
 
-  /** Returns the plugin that an actor of the source names. If it is replaced, it has its own adapters. */
+  /**
+   * Returns the plugin that an actor of the source names. If it is replaced, it has its own
+   * adapters.
+   */
   private static Plugin ownOf(Optional<String> ofSource) {
     return new Plugin(ofSource.orElse("").replace(OtherPlugins.REPLACED, ""), Optional.empty());
   }

@@ -1,14 +1,13 @@
 package io.troupe.sharding.internal.migration.source;
 
-import java.util.function.Consumer;
 import io.troupe.sharding.CopySource;
-import io.troupe.sharding.internal.migration.tables.EventTable;
-import java.util.List;
-import java.util.function.ObjLongConsumer;
 import io.troupe.sharding.internal.base.PluginKind;
-import io.troupe.sharding.internal.migration.tables.Tables;
-
+import io.troupe.sharding.internal.migration.tables.EventTable;
 import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
+import io.troupe.sharding.internal.migration.tables.Tables;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The index that the {@link Tables} of a database give. A plugin's queries leave out ids whose
@@ -18,8 +17,10 @@ import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 record JdbcIndex(Tables tables, CopySource source, SourceIndex others) implements SourceIndex {
   @Override
   public void listEvents(ObjLongConsumer<String> each) {
-    tables.events(Tables.Use.LISTING)
-        .ifPresentOrElse(it -> it.all().forEach(table -> table.listIds(each)), () -> others.listEvents(each));
+    tables
+        .events(Tables.Use.LISTING)
+        .ifPresentOrElse(
+            it -> it.all().forEach(table -> table.listIds(each)), () -> others.listEvents(each));
   }
 
   @Override
@@ -30,9 +31,14 @@ record JdbcIndex(Tables tables, CopySource source, SourceIndex others) implement
 
   @Override
   public void listStates(StateListener each) {
-    tables.states(Tables.Use.LISTING)
+    tables
+        .states(Tables.Use.LISTING)
         .ifPresentOrElse(
-            it -> it.all().forEach(table -> table.list((id, state) -> each.found(id, state.getTag(), state.getTimestamp()))),
+            it ->
+                it.all()
+                    .forEach(table ->
+                        table.list(
+                            (id, state) -> each.found(id, state.getTag(), state.getTimestamp()))),
             () -> others.listStates(each));
   }
 

@@ -1,16 +1,11 @@
 package io.troupe.sharding.internal.migration.source;
 
-import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import com.typesafe.config.Config;
 import io.troupe.sharding.CopySource;
-import java.time.Duration;
-import java.time.Instant;
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -36,7 +31,6 @@ public final class QueryIndex implements SourceIndex {
 
   private static final int QUERIES_MADE_AT_ONCE = 512;
   private static final int QUERIES_RUN_AT_ONCE = 16;
-
 
   private record Found(String id, long number, String tag, Offset offset) {}
 
@@ -162,9 +156,6 @@ public final class QueryIndex implements SourceIndex {
     return source.journal().isPresent();
   }
 
-
-
-
   /**
    * A query of Cassandra ends some seconds after it was made, whenever it runs. So many queries are
    * made at once and share that wait, while few run at once and hold pages in memory.
@@ -179,7 +170,8 @@ public final class QueryIndex implements SourceIndex {
       return false;
     }
     for (int from = 0; from < tags.size(); from += QUERIES_MADE_AT_ONCE) {
-      List<Source<Found, NotUsed>> queries = tags.stream().skip(from).limit(QUERIES_MADE_AT_ONCE).map(this::eventsOf).toList();
+      List<Source<Found, NotUsed>> queries =
+          tags.stream().skip(from).limit(QUERIES_MADE_AT_ONCE).map(this::eventsOf).toList();
       BlockingStreams.forEach(
           system,
           Source.from(queries).flatMapMerge(QUERIES_RUN_AT_ONCE, query -> query),
@@ -215,5 +207,4 @@ public final class QueryIndex implements SourceIndex {
   public List<String> warnings() {
     return List.copyOf(warnings);
   }
-
 }

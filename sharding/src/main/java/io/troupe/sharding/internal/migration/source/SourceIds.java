@@ -1,8 +1,7 @@
 package io.troupe.sharding.internal.migration.source;
 
-import io.troupe.sharding.internal.migration.tables.Tables;
-
 import io.troupe.sharding.CopySource;
+import io.troupe.sharding.internal.migration.tables.Tables;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorSystem;

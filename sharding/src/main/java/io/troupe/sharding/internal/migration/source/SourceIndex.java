@@ -1,15 +1,12 @@
 package io.troupe.sharding.internal.migration.source;
 
-import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.CopySource;
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.internal.migration.tables.Tables;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.persistence.query.Offset;
 
 /**
  * Tells what other plugins hold, which their journal and their stores cannot. All methods block,
@@ -27,11 +24,10 @@ public interface SourceIndex {
     void found(String id, String tag, long timestamp);
   }
 
-
-
   /** Returns the best index that these plugins have. */
   static SourceIndex of(ActorSystem system, CopySource source, Tables tables) {
-    OtherPlugins.check(system, source, (id, kind) -> tables.needsOnlySettings(id, kind, Tables.Use.READING));
+    OtherPlugins.check(
+        system, source, (id, kind) -> tables.needsOnlySettings(id, kind, Tables.Use.READING));
     return new JdbcIndex(tables, source, new QueryIndex(system, source));
   }
 
@@ -62,11 +58,9 @@ public interface SourceIndex {
   /** Returns whether an id that is not listed may be read all the same. */
   boolean findsUnlistedIds();
 
-
-
-
   /**
-   * Scans the places of the events, those of each tag in their order, or returns false if it cannot.
+   * Scans the places of the events, those of each tag in their order, or returns false if it
+   * cannot.
    *
    * @param after an ordering of JDBC's tables; other sources give all events
    */
@@ -74,5 +68,4 @@ public interface SourceIndex {
 
   /** Returns sentences that say what the listings so far may have missed. */
   List<String> warnings();
-
 }

@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.migration.source;
 
-import java.time.Instant;
-import java.util.UUID;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.TimeBasedUUID;
 
@@ -18,5 +16,4 @@ public final class TimeOffsets {
   public static long ticksOf(Offset offset) {
     return offset instanceof TimeBasedUUID it ? it.value().timestamp() - TICKS_BEFORE_1970 : 0;
   }
-
 }

@@ -1,18 +1,17 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import java.util.List;
-import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.internal.node.job.Refusal;
-import java.util.stream.Stream;
-
+import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.migration.tables.Database.Mode;
 import io.troupe.sharding.internal.migration.tables.DatabaseFailure.Cause;
+import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.migration.DatabaseMark;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a migration keeps in the database of one plugin. Triggers note each changed id in a table of
@@ -36,7 +35,9 @@ public final class ChangeLog {
 
   private static final String IS_OWN = " WHERE migration = ? AND worker = ? AND counter = ?";
 
-  /** A row of the table of changes. Rows of the id from this sequence number on may have changed. */
+  /**
+   * A row of the table of changes. Rows of the id from this sequence number on may have changed.
+   */
   public record Change(long row, String id, long number) {}
 
   private final PluginKind kind;
@@ -73,16 +74,24 @@ public final class ChangeLog {
   public DatabaseMark read() {
     DatabaseMark.Builder mark = DatabaseMark.newBuilder();
     try {
-      database.run(Mode.READ, transaction -> {
-        transaction.query(
-            "SELECT migration, phase, worker, counter, (%s) FROM %s"
-                .formatted(dialect.countOf(first.own(REFUSALS)), first.own(MARK)),
-            row -> mark.setMigration(row.number(1)).setPhase(row.text(2)).setWorker(row.number(3))
-                .setCounter(row.number(4)).setRefusedOffsets(row.number(5)));
-        List<String> prints = all().stream().map(it -> dialect.fingerprint(transaction, it)).toList();
-        mark.setIsFenced(dialect.isFenced(transaction, first))
-            .setFingerprint(prints.contains("") ? "" : String.join(" ", prints.subList(0, tables.size())));
-      });
+      database.run(
+          Mode.READ,
+          transaction -> {
+            transaction.query(
+                "SELECT migration, phase, worker, counter, (%s) FROM %s"
+                    .formatted(dialect.countOf(first.own(REFUSALS)), first.own(MARK)),
+                row ->
+                    mark.setMigration(row.number(1))
+                        .setPhase(row.text(2))
+                        .setWorker(row.number(3))
+                        .setCounter(row.number(4))
+                        .setRefusedOffsets(row.number(5)));
+            List<String> prints =
+                all().stream().map(it -> dialect.fingerprint(transaction, it)).toList();
+            mark.setIsFenced(dialect.isFenced(transaction, first))
+                .setFingerprint(
+                    prints.contains("") ? "" : String.join(" ", prints.subList(0, tables.size())));
+          });
       return mark.build();
     } catch (DatabaseFailure failure) {
       if (failure.is(Cause.NO_TABLE)) {
@@ -96,18 +105,23 @@ public final class ChangeLog {
     return Stream.concat(tables.stream(), offsets.stream()).toList();
   }
 
-  /** Makes the tables and the triggers. It waits for the open transactions, which none would see. */
+  /**
+   * Makes the tables and the triggers. It waits for the open transactions, which none would see.
+   */
   public void install() {
-    namingLockHolders(() -> database.run(Mode.OWN, transaction -> transaction.execute(installation(transaction))));
+    namingLockHolders(() ->
+        database.run(Mode.OWN, transaction -> transaction.execute(installation(transaction))));
   }
 
   /** Returns the SQL by which a user with more rights installs all for this one. */
   public List<String> installation() {
     List<String> script = new ArrayList<>(List.of("BEGIN"));
-    database.run(Mode.READ, transaction -> {
-      script.addAll(installation(transaction));
-      script.addAll(dialect.grant(transaction, first, all()));
-    });
+    database.run(
+        Mode.READ,
+        transaction -> {
+          script.addAll(installation(transaction));
+          script.addAll(dialect.grant(transaction, first, all()));
+        });
     script.add("COMMIT");
     return script;
   }
@@ -118,8 +132,11 @@ public final class ChangeLog {
     sql.add(
         "CREATE TABLE IF NOT EXISTS %s (id INT PRIMARY KEY, migration BIGINT, phase TEXT, worker BIGINT, counter BIGINT, left_workers TEXT)"
             .formatted(mark));
-    sql.add("INSERT INTO %1$s SELECT 1, 0, '%2$s', 0, 0, '' WHERE NOT EXISTS (SELECT 1 FROM %1$s)".formatted(mark, FOLLOWING));
-    String insert = "INSERT INTO %s (persistence_id, sequence_number)".formatted(first.own(CHANGES));
+    sql.add(
+        "INSERT INTO %1$s SELECT 1, 0, '%2$s', 0, 0, '' WHERE NOT EXISTS (SELECT 1 FROM %1$s)"
+            .formatted(mark, FOLLOWING));
+    String insert =
+        "INSERT INTO %s (persistence_id, sequence_number)".formatted(first.own(CHANGES));
     tables.forEach(table -> sql.addAll(dialect.note(table, insert)));
     for (Watched table : offsets) {
       String hasMoved =
@@ -147,7 +164,9 @@ public final class ChangeLog {
   public void take(DatabaseMark read, long migration, long worker) {
     own = read;
     database.guardBy(this::requireOwn);
-    database.run(Mode.OWN, transaction -> update(transaction, "migration = " + migration + ", worker = " + worker));
+    database.run(
+        Mode.OWN,
+        transaction -> update(transaction, "migration = " + migration + ", worker = " + worker));
     own = read.toBuilder().setMigration(migration).setWorker(worker).build();
   }
 
@@ -157,7 +176,9 @@ public final class ChangeLog {
   }
 
   private void update(Transaction transaction, String assignments) {
-    requireOne(transaction.update("UPDATE " + first.own(MARK) + " SET " + assignments + IS_OWN, keyOfOwn()));
+    requireOne(
+        transaction.update(
+            "UPDATE " + first.own(MARK) + " SET " + assignments + IS_OWN, keyOfOwn()));
   }
 
   private Object[] keyOfOwn() {
@@ -168,7 +189,9 @@ public final class ChangeLog {
   private void requireOne(long rows) {
     if (rows != 1) {
       throw new DatabaseFailure(
-          "the database of " + pluginId() + " has gone back, or has another worker", Cause.OTHER, null);
+          "the database of " + pluginId() + " has gone back, or has another worker",
+          Cause.OTHER,
+          null);
     }
   }
 
@@ -184,10 +207,12 @@ public final class ChangeLog {
   }
 
   private void raiseAfter(Runnable work) {
-    database.run(Mode.OPEN, transaction -> {
-      work.run();
-      update(transaction, "counter = counter + 1");
-    });
+    database.run(
+        Mode.OPEN,
+        transaction -> {
+          work.run();
+          update(transaction, "counter = counter + 1");
+        });
     own = own.toBuilder().setCounter(own.getCounter() + 1).build();
   }
 
@@ -196,7 +221,8 @@ public final class ChangeLog {
     List<Change> found = new ArrayList<>();
     database.read(transaction ->
         transaction.query(
-            "SELECT id, persistence_id, sequence_number FROM %s ORDER BY id LIMIT %s".formatted(first.own(CHANGES), limit),
+            "SELECT id, persistence_id, sequence_number FROM %s ORDER BY id LIMIT %s"
+                .formatted(first.own(CHANGES), limit),
             row -> found.add(new Change(row.number(1), row.text(2), row.number(3)))));
     return found;
   }
@@ -227,7 +253,8 @@ public final class ChangeLog {
         String lift = "ALTER TABLE " + first.own(CHANGES) + " DROP CONSTRAINT " + Dialect.FENCE;
         transaction.execute(List.of(fences ? dialect.fence(first.own(CHANGES)) : lift));
       }
-      if (phase.equals(COMPLETE)) { // the database gets no further event that an old node could read
+      if (phase.equals(
+          COMPLETE)) { // the database gets no further event that an old node could read
         offsets.forEach(table -> transaction.execute(dialect.drop(table)));
       }
     });
@@ -261,10 +288,12 @@ public final class ChangeLog {
       if (!failure.is(Cause.LOCK_TIMEOUT)) {
         throw failure;
       }
-      List<String> names = Stream.concat(Stream.of(first.own(CHANGES)), all().stream().map(Watched::table)).toList();
+      List<String> names =
+          Stream.concat(Stream.of(first.own(CHANGES)), all().stream().map(Watched::table)).toList();
       List<String> holders = new ArrayList<>();
       try {
-        database.run(Mode.READ, transaction -> holders.addAll(dialect.lockHolders(transaction, names)));
+        database.run(
+            Mode.READ, transaction -> holders.addAll(dialect.lockHolders(transaction, names)));
       } catch (DatabaseFailure _) {
         holders.add("this user may not see which");
       }

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.migration.tables;
 
 import io.troupe.sharding.internal.base.PluginKind;
-
 import io.troupe.sharding.internal.migration.export.JsonLine;
 import java.util.Collection;
 import java.util.List;
@@ -26,8 +25,14 @@ public record Collations(
         ofIds(tables, PluginKind.JOURNAL),
         ofIds(tables, PluginKind.SNAPSHOTS),
         ofIds(tables, PluginKind.STATES),
-        tables.all(EventTable.class).stream().findFirst().flatMap(EventTable::tags).flatMap(Collation::of),
-        tables.all(StateTable.class).stream().findFirst().map(StateTable::tags).flatMap(Collation::of));
+        tables.all(EventTable.class).stream()
+            .findFirst()
+            .flatMap(EventTable::tags)
+            .flatMap(Collation::of),
+        tables.all(StateTable.class).stream()
+            .findFirst()
+            .map(StateTable::tags)
+            .flatMap(Collation::of));
   }
 
   private static Optional<Collation> ofIds(Tables tables, PluginKind kind) {

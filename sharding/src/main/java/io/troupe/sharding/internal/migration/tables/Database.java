@@ -1,13 +1,13 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.function.BiConsumer;
 import java.sql.Connection;
-import java.util.function.Consumer;
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Runs transactions on the database of another plugin. Thread-safe; all methods block. */
 final class Database implements AutoCloseable {
@@ -55,7 +55,10 @@ final class Database implements AutoCloseable {
     try (Connection first = connections.take()) {
       java.sql.DatabaseMetaData about = first.getMetaData();
       this.product =
-          new Product(about.getDatabaseProductName(), about.getDatabaseMajorVersion(), about.getIdentifierQuoteString());
+          new Product(
+              about.getDatabaseProductName(),
+              about.getDatabaseMajorVersion(),
+              about.getIdentifierQuoteString());
       this.dialect = Dialect.of(product.name());
     } catch (SQLException e) {
       close();
@@ -112,10 +115,12 @@ final class Database implements AutoCloseable {
   }
 
   void guarded(Mode mode, Consumer<Transaction> work) {
-    run(mode, transaction -> {
-      Optional.ofNullable(guard).ifPresent(check -> check.accept(transaction, mode));
-      work.accept(transaction);
-    });
+    run(
+        mode,
+        transaction -> {
+          Optional.ofNullable(guard).ifPresent(check -> check.accept(transaction, mode));
+          work.accept(transaction);
+        });
   }
 
   /** Commits unless the work throws. Only an {@code OPEN} transaction's work may begin others. */
@@ -132,7 +137,8 @@ final class Database implements AutoCloseable {
     }
   }
 
-  private void runOn(Connection connection, Mode mode, Consumer<Transaction> work) throws SQLException {
+  private void runOn(Connection connection, Mode mode, Consumer<Transaction> work)
+      throws SQLException {
     try {
       connection.setAutoCommit(false); // also keeps PostgreSQL's driver from loading all rows
       Transaction transaction = new Transaction(connection, nestsQueries());

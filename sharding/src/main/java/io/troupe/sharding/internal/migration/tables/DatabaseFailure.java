@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A database has not carried out a transaction. */
 public final class DatabaseFailure extends IllegalStateException {

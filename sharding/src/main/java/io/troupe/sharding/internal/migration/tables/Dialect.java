@@ -1,9 +1,8 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import io.troupe.sharding.internal.migration.tables.Database.Mode;
 import java.util.List;
 import java.util.Optional;
-
-import io.troupe.sharding.internal.migration.tables.Database.Mode;
 
 /**
  * The SQL of a {@link ChangeLog} in one product. A session that writes for Troupe says so in a
@@ -35,7 +34,9 @@ sealed interface Dialect permits PostgresDialect, MariaDbDialect {
   /** Returns the end of a query that keeps others from changing its rows. */
   String shareLock();
 
-  /** Returns what comes first in the installation, and makes the table of changes and the counter. */
+  /**
+   * Returns what comes first in the installation, and makes the table of changes and the counter.
+   */
   List<String> create(Transaction transaction, Watched first);
 
   /** Returns the triggers that run an INSERT, of which this has the beginning, for each change. */

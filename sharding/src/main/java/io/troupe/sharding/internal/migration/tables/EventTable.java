@@ -1,17 +1,17 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.ArrayList;
-import io.troupe.sharding.internal.proto.store.Event;
-import io.troupe.sharding.internal.proto.store.EventRecord;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.function.ObjLongConsumer;
-import org.apache.pekko.persistence.query.Offset;
-import java.util.Optional;
 import io.troupe.sharding.internal.base.OwnStates;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.ObjLongConsumer;
+import org.apache.pekko.persistence.query.Offset;
+import org.jspecify.annotations.Nullable;
 
 /** The events of another journal, as its table has them. Thread-safe; all methods block. */
 public abstract class EventTable extends IdTable {
@@ -75,7 +75,10 @@ public abstract class EventTable extends IdTable {
 
   /** Returns the columns that {@link #readContent} reads. */
   String contentColumns() {
-    return "e.{writer}, e.{writeTimestamp}, e.{adapterManifest}, " + table.objectColumns("event") + ", " + table.objectColumns("meta");
+    return "e.{writer}, e.{writeTimestamp}, e.{adapterManifest}, "
+        + table.objectColumns("event")
+        + ", "
+        + table.objectColumns("meta");
   }
 
   /** Reads all of an event but its number, its tags and its offset, from the sixth column on. */
@@ -93,15 +96,24 @@ public abstract class EventTable extends IdTable {
     if (event.hasMetadata()) {
       row.putAll(Table.valuesOf("meta", event.getMetadata()));
     }
-    row.putAll(Map.of("persistenceId", added.id(), "sequenceNumber", event.getSequenceNr(), "deleted", isDeleted));
-    row.putAll(Map.of("writer", added.record().getWriter(), "adapterManifest", event.getManifest()));
+    row.putAll(
+        Map.of(
+            "persistenceId",
+            added.id(),
+            "sequenceNumber",
+            event.getSequenceNr(),
+            "deleted",
+            isDeleted));
+    row.putAll(
+        Map.of("writer", added.record().getWriter(), "adapterManifest", event.getManifest()));
     return row;
   }
 
   /** Lists each id with its highest number, or with 0 if its first row is gone. */
   public void listIds(ObjLongConsumer<String> each) {
     table.query(
-        "SELECT {persistenceId}, MIN({sequenceNumber}), MAX({sequenceNumber}) FROM {table} e GROUP BY {persistenceId}",
+        "SELECT {persistenceId}, MIN({sequenceNumber}), MAX({sequenceNumber}) FROM {table} e GROUP"
+            + " BY {persistenceId}",
         row -> each.accept(row.text(1), row.number(2) == 1 ? row.number(3) : 0));
   }
 
@@ -115,30 +127,49 @@ public abstract class EventTable extends IdTable {
     List<Bounds> found = new ArrayList<>();
     String ofId = "({sequenceNumber}) FROM {table} e WHERE {persistenceId} = ?";
     transaction.query(
-        table.sql("SELECT (SELECT MIN%1$s AND NOT {deleted}), (SELECT MAX%1$s AND NOT {deleted}), (SELECT MAX%1$s)".formatted(ofId)),
+        table.sql(
+            "SELECT (SELECT MIN%1$s AND NOT {deleted}), (SELECT MAX%1$s AND NOT {deleted}), (SELECT MAX%1$s)"
+                .formatted(ofId)),
         row -> found.add(new Bounds(row.number(1), row.number(2), row.number(3))),
-        id, id, id);
+        id,
+        id,
+        id);
     return found.getFirst();
   }
 
   /** Returns how many events of an id are not deleted. */
   public long count(String id) {
-    return table.number("SELECT COUNT(*) FROM {table} e WHERE {persistenceId} = ? AND NOT {deleted}", id);
+    return table.number(
+        "SELECT COUNT(*) FROM {table} e WHERE {persistenceId} = ? AND NOT {deleted}", id);
   }
 
   /** Reads all ids that have one of some beginnings, in one scan and as they are at one moment. */
   public void readAll(List<String> beginnings, RowListener each) {
-    table.database().readAtOneMoment(transaction ->
-        read(transaction, Table.idBeginsWithOneOf(beginnings.size()), each, beginnings.toArray()));
+    table
+        .database()
+        .readAtOneMoment(transaction ->
+            read(
+                transaction,
+                Table.idBeginsWithOneOf(beginnings.size()),
+                each,
+                beginnings.toArray()));
   }
 
   /** Reads the rows of an id between inclusive bounds, and returns its bounds at that moment. */
   public Bounds read(String id, long from, long to, RowListener each) {
     List<Bounds> found = new ArrayList<>();
-    table.database().readAtOneMoment(transaction -> {
-      found.add(bounds(transaction, id));
-      read(transaction, "e.{persistenceId} = ? AND e.{sequenceNumber} BETWEEN ? AND ?", each, id, from, to);
-    });
+    table
+        .database()
+        .readAtOneMoment(transaction -> {
+          found.add(bounds(transaction, id));
+          read(
+              transaction,
+              "e.{persistenceId} = ? AND e.{sequenceNumber} BETWEEN ? AND ?",
+              each,
+              id,
+              from,
+              to);
+        });
     return found.getFirst();
   }
 
@@ -165,14 +196,17 @@ public abstract class EventTable extends IdTable {
   public void deleteTo(String id, long number) {
     Table target = target(id);
     String rows = " WHERE {persistenceId} = ? AND {sequenceNumber}";
-    table.database().write(transaction -> {
-      long first = bounds(transaction, id).first();
-      if (first > 0 && first <= number) {
-        transaction.update(target.sql("DELETE FROM {table}" + rows + " < ?"), id, number);
-        transaction.update(target.sql("UPDATE {table} SET {deleted} = TRUE" + rows + " = ?"), id, number);
-      }
-      useUpTo(transaction, id, number);
-    });
+    table
+        .database()
+        .write(transaction -> {
+          Bounds bounds = bounds(transaction, id);
+          if ((bounds.first() > 0 && bounds.first() <= number) || bounds.highest() < number) {
+            transaction.update(target.sql("DELETE FROM {table}" + rows + " < ?"), id, number);
+            transaction.update(
+                target.sql("UPDATE {table} SET {deleted} = TRUE" + rows + " = ?"), id, number);
+          }
+          useUpTo(transaction, id, number);
+        });
   }
 
   /** Has the numbers of an id go on after one, by an empty row that is marked as deleted. */
@@ -210,7 +244,11 @@ public abstract class EventTable extends IdTable {
         endEvent();
         id = row.text(1);
         isDeleted = row.flag(4);
-        record.clear().setOffset(Math.max(0, row.number(5))).getEventBuilder().setSequenceNr(row.number(2));
+        record
+            .clear()
+            .setOffset(Math.max(0, row.number(5)))
+            .getEventBuilder()
+            .setSequenceNr(row.number(2));
         if (!isDeleted) {
           readContent(transaction, row, record);
         }

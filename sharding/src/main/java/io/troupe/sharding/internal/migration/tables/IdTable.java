@@ -28,7 +28,9 @@ public abstract class IdTable {
 
   /** Returns whether a row has an id with this beginning. Only if its rows can be read. */
   public boolean hasAny(String beginning) {
-    return table.number("SELECT 1 FROM {table} e WHERE " + Table.idBeginsWithOneOf(1) + " LIMIT 1", beginning) > 0;
+    return table.number(
+            "SELECT 1 FROM {table} e WHERE " + Table.idBeginsWithOneOf(1) + " LIMIT 1", beginning)
+        > 0;
   }
 
   /** Returns the table into which the rows of an id are written. */

@@ -1,12 +1,14 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.ArrayList;
-import io.troupe.sharding.internal.proto.store.Event;
-import java.util.List;
 import io.troupe.sharding.internal.migration.tables.EventTable.NewEvent;
+import io.troupe.sharding.internal.proto.store.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The tables of events and of tags in the current schema of {@code pekko-persistence-jdbc}. */
 final class JdbcEventTable extends OrderedEventTable {
@@ -15,7 +17,9 @@ final class JdbcEventTable extends OrderedEventTable {
     ORDERING,
     /** The table has both kinds of columns, and older rows have only the ordering. */
     ORDERING_AND_NUMBER,
-    /** Each row has the persistence id and the sequence number, and the plugin writes both kinds. */
+    /**
+     * Each row has the persistence id and the sequence number, and the plugin writes both kinds.
+     */
     NUMBER_AND_ORDERING,
     NUMBER;
 
@@ -43,7 +47,10 @@ final class JdbcEventTable extends OrderedEventTable {
     return tags.sql("LEFT JOIN {table} t ON ")
         + (key.joinsByOrdering()
             ? tags.sql("t.{eventId}") + " = e.{ordering}"
-            : tags.sql("t.{persistenceId}") + " = e.{persistenceId} AND " + tags.sql("t.{sequenceNumber}") + " = e.{sequenceNumber}");
+            : tags.sql("t.{persistenceId}")
+                + " = e.{persistenceId} AND "
+                + tags.sql("t.{sequenceNumber}")
+                + " = e.{sequenceNumber}");
   }
 
   @Override
@@ -58,34 +65,46 @@ final class JdbcEventTable extends OrderedEventTable {
 
   @Override
   List<Watched> watched() {
-    String ofEvent = table.sql("SELECT e.{persistenceId}, e.{sequenceNumber} FROM {table} e WHERE e.{ordering} = ");
+    String ofEvent =
+        table.sql(
+            "SELECT e.{persistenceId}, e.{sequenceNumber} FROM {table} e WHERE e.{ordering} = ");
     String eventId = key.joinsByOrdering() ? tags.sql("{eventId}") : "";
     return List.of(
         table.watchedBy("sequenceNumber"),
         eventId.isEmpty()
             ? tags.watchedBy("sequenceNumber")
-            : new Watched(tags.schema(), tags.name(), eventId, row -> ofEvent + row + "." + eventId));
+            : new Watched(
+                tags.schema(), tags.name(), eventId, row -> ofEvent + row + "." + eventId));
   }
 
-  /** Each tag takes the ordering, or the id and the number, or all three, from the event's row. */
   @Override
   void insert(Transaction transaction, List<NewEvent> events, boolean isDeleted) {
     List<SortedMap<String, Object>> rows = new ArrayList<>();
-    List<Object[]> ofTags = new ArrayList<>();
+    List<SortedMap<String, Object>> ofTags = new ArrayList<>();
+    String ordering =
+        table.sql(
+            "(SELECT {ordering} FROM {table} WHERE {persistenceId} = ? AND {sequenceNumber} = ?)");
     for (NewEvent each : events) {
       Event event = each.record().getEvent();
       rows.add(rowOf(each, isDeleted));
       rows.getLast().put("writeTimestamp", event.getTimestamp());
-      Set.copyOf(event.getTagsList()).forEach(tag -> ofTags.add(new Object[] {tag, each.id(), event.getSequenceNr()}));
+      for (String tag : Set.copyOf(event.getTagsList())) {
+        ofTags.add(new TreeMap<>(Map.of("tag", tag)));
+        if (key != TagKey.NUMBER) {
+          ofTags
+              .getLast()
+              .put(
+                  "eventId",
+                  new Table.Expression(ordering, List.of(each.id(), event.getSequenceNr())));
+        }
+        if (key != TagKey.ORDERING) {
+          ofTags
+              .getLast()
+              .putAll(Map.of("persistenceId", each.id(), "sequenceNumber", event.getSequenceNr()));
+        }
+      }
     }
     table.insert(transaction, rows);
-    String number = key == TagKey.ORDERING ? "" : ", {persistenceId}, {sequenceNumber}";
-    boolean hasOrdering = key != TagKey.NUMBER;
-    transaction.updateAll(
-        tags.sql("INSERT INTO {table} ({tag}%s%s) ".formatted(hasOrdering ? ", {eventId}" : "", number))
-            + table.sql(
-                "SELECT ?%s%s FROM {table} WHERE {persistenceId} = ? AND {sequenceNumber} = ?"
-                    .formatted(hasOrdering ? ", {ordering}" : "", number)),
-        ofTags);
+    tags.insert(transaction, ofTags);
   }
 }

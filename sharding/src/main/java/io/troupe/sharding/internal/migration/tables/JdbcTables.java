@@ -113,7 +113,9 @@ final class JdbcTables implements PluginTables {
 
   @Override
   public SnapshotTable snapshots() {
-    return isLegacy() ? new LegacyTables.Snapshots(table("legacy_snapshot")) : new SnapshotTable(table("snapshot"));
+    return isLegacy()
+        ? new LegacyTables.Snapshots(table("legacy_snapshot"))
+        : new SnapshotTable(table("snapshot"));
   }
 
   @Override
@@ -121,14 +123,14 @@ final class JdbcTables implements PluginTables {
     return new StateTable(table("durable_state"));
   }
 
-
   private Table table(String key) {
     Config names = plugin.getConfig("tables." + key);
     Config columns = names.getConfig("columnNames");
     String schema = schemaOf(names).isEmpty() ? "" : database.quoted(schemaOf(names)) + ".";
     return new Table(
         database,
-        schema, database.quoted(names.getString("tableName").strip()),
+        schema,
+        database.quoted(names.getString("tableName").strip()),
         column -> columns.getString(column).strip());
   }
 

@@ -1,22 +1,21 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import troupe.shaded.protobuf.ByteString;
-import io.troupe.sharding.internal.proto.store.Event;
-import io.troupe.sharding.internal.proto.store.EventRecord;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
 import io.troupe.sharding.internal.migration.tables.EventTable.NewEvent;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.Event;
+import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
-import java.util.SortedMap;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.pekko.persistence.serialization.MessageFormats.PersistentMessage;
 import org.apache.pekko.persistence.serialization.MessageFormats.PersistentPayload;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * The legacy schema of {@code pekko-persistence-jdbc}. One column has an event or a snapshot in the
@@ -62,7 +61,9 @@ final class LegacyTables {
     @Override
     void readContent(Transaction transaction, Transaction.Row row, EventRecord.Builder record) {
       try {
-        PersistentMessage message = PersistentMessage.parseFrom(table.payload(transaction, row, "message", 6).toByteArray());
+        PersistentMessage message =
+            PersistentMessage.parseFrom(
+                table.payload(transaction, row, "message", 6).toByteArray());
         Event.Builder event = record.setWriter(message.getWriterUuid()).getEventBuilder();
         event.setTimestamp(Math.max(0, message.getTimestamp())).setManifest(message.getManifest());
         event.setEvent(serialized(message.getPayload()));
@@ -84,8 +85,11 @@ final class LegacyTables {
     private static PersistentPayload.Builder payload(Serialized object) {
       return PersistentPayload.newBuilder()
           .setSerializerId(object.getSerializerId())
-          .setPayloadManifest(org.apache.pekko.protobufv3.internal.ByteString.copyFromUtf8(object.getManifest()))
-          .setPayload(org.apache.pekko.protobufv3.internal.ByteString.copyFrom(object.getPayload().asReadOnlyByteBuffer()));
+          .setPayloadManifest(
+              org.apache.pekko.protobufv3.internal.ByteString.copyFromUtf8(object.getManifest()))
+          .setPayload(
+              org.apache.pekko.protobufv3.internal.ByteString.copyFrom(
+                  object.getPayload().asReadOnlyByteBuffer()));
     }
 
     @Override
@@ -107,8 +111,16 @@ final class LegacyTables {
         message.setMetadata(payload(event.getMetadata()));
       }
       SortedMap<String, Object> row =
-          new TreeMap<>(Map.of("persistenceId", added.id(), "sequenceNumber", event.getSequenceNr(),
-              "deleted", isDeleted, "message", message.build().toByteArray()));
+          new TreeMap<>(
+              Map.of(
+                  "persistenceId",
+                  added.id(),
+                  "sequenceNumber",
+                  event.getSequenceNr(),
+                  "deleted",
+                  isDeleted,
+                  "message",
+                  message.build().toByteArray()));
       if (event.getTagsCount() > 0) {
         row.put("tags", String.join(separator, event.getTagsList()));
       }
@@ -148,7 +160,10 @@ final class LegacyTables {
       Serialized state = snapshot.getState();
       ByteBuffer head = ByteBuffer.allocate(2 * Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
       head.putInt(Integer.BYTES + state.getManifestBytes().size()).putInt(state.getSerializerId());
-      ByteString bytes = ByteString.copyFrom(head.flip()).concat(state.getManifestBytes()).concat(state.getPayload());
+      ByteString bytes =
+          ByteString.copyFrom(head.flip())
+              .concat(state.getManifestBytes())
+              .concat(state.getPayload());
       return new TreeMap<>(Map.of("snapshot", bytes.toByteArray()));
     }
   }

@@ -1,9 +1,8 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import io.troupe.sharding.internal.migration.tables.Database.Mode;
 import java.util.List;
 import java.util.stream.Stream;
-
-import io.troupe.sharding.internal.migration.tables.Database.Mode;
 
 /** MariaDB 10.6 and later. Each statement that changes a schema commits by itself. */
 record MariaDbDialect() implements Dialect {
@@ -16,8 +15,8 @@ record MariaDbDialect() implements Dialect {
   public List<String> begin(Mode mode, int version) {
     boolean isOwn = mode == Mode.OWN || mode == Mode.OPEN;
     return List.of(
-        ("SET SESSION max_statement_time = 0, idle_transaction_timeout = %s, lock_wait_timeout = %s,"
-                + " tx_isolation = 'REPEATABLE-READ', @troupe_worker = %s")
+        ("SET SESSION max_statement_time = 0, idle_transaction_timeout = %s, lock_wait_timeout ="
+                + " %s, tx_isolation = 'REPEATABLE-READ', @troupe_worker = %s")
             .formatted(
                 mode == Mode.OPEN ? 0 : MAX_IDLE_SECONDS,
                 isOwn ? MAX_LOCK_SECONDS : "DEFAULT",
@@ -53,7 +52,9 @@ record MariaDbDialect() implements Dialect {
   @Override
   public List<String> refuse(Watched offsets, String condition, String counter) {
     String both = offsets.forRow().apply("NEW") + " AND " + condition;
-    String body = "DO NEXTVAL(%s); SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = '%s';".formatted(counter, OLD_OFFSET);
+    String body =
+        "DO NEXTVAL(%s); SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = '%s';"
+            .formatted(counter, OLD_OFFSET);
     return List.of(
         trigger(offsets, "insert", both, body),
         trigger(offsets, "update", both, body),
@@ -61,18 +62,27 @@ record MariaDbDialect() implements Dialect {
   }
 
   private static String trigger(Watched watched, String operation, String condition, String body) {
-    String trigger = "CREATE OR REPLACE TRIGGER %s AFTER %s ON %s FOR EACH ROW IF @troupe_worker IS NULL AND %s THEN %s END IF"
-        .formatted(watched.own("_" + operation), operation, watched.table(), condition, body);
+    String trigger =
+        "CREATE OR REPLACE TRIGGER %s AFTER %s ON %s FOR EACH ROW IF @troupe_worker IS NULL AND %s THEN %s END IF"
+            .formatted(watched.own("_" + operation), operation, watched.table(), condition, body);
     return "EXECUTE IMMEDIATE " + Table.literal(trigger); // so that a client does not split it
   }
 
   @Override
   public List<String> grant(Transaction transaction, Watched first, List<Watched> all) {
-    String user = transaction.texts("SELECT CONCAT(QUOTE(SUBSTRING_INDEX(CURRENT_USER, '@', 1)), '@',"
-        + " QUOTE(SUBSTRING_INDEX(CURRENT_USER, '@', -1)))").getFirst();
+    String user =
+        transaction
+            .texts(
+                "SELECT CONCAT(QUOTE(SUBSTRING_INDEX(CURRENT_USER, '@', 1)), '@',"
+                    + " QUOTE(SUBSTRING_INDEX(CURRENT_USER, '@', -1)))")
+            .getFirst();
     return Stream.concat(
-            Stream.of(ChangeLog.MARK, ChangeLog.CHANGES, ChangeLog.REFUSALS).map(it -> "ALL ON " + first.own(it)),
-            all.stream().flatMap(it -> Stream.of("TRIGGER ON " + it.table(), "CREATE, DROP ON " + it.own(NO_TRUNCATION))))
+            Stream.of(ChangeLog.MARK, ChangeLog.CHANGES, ChangeLog.REFUSALS)
+                .map(it -> "ALL ON " + first.own(it)),
+            all.stream()
+                .flatMap(it ->
+                    Stream.of(
+                        "TRIGGER ON " + it.table(), "CREATE, DROP ON " + it.own(NO_TRUNCATION))))
         .map(it -> "GRANT " + it + " TO " + user)
         .toList();
   }
@@ -93,7 +103,9 @@ record MariaDbDialect() implements Dialect {
         WHERE EVENT_OBJECT_SCHEMA = COALESCE(NULLIF(?, ''), DATABASE()) AND EVENT_OBJECT_TABLE = ?
           AND POSITION(? IN TRIGGER_NAME) = 1 HAVING COUNT(*) = 3
         """;
-    return String.join("", transaction.texts(query, plain(watched.schema()), plain(watched.name()), watched.own()));
+    return String.join(
+        "",
+        transaction.texts(query, plain(watched.schema()), plain(watched.name()), watched.own()));
   }
 
   private static String plain(String quoted) {

@@ -1,14 +1,14 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import com.typesafe.config.Config;
-import java.util.function.Function;
+import io.troupe.persistence.Printable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import io.troupe.persistence.Printable;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The offsets of the class {@code Sequence} that Pekko Projections keeps. All methods block. */
 public final class OffsetTable {
@@ -32,8 +32,11 @@ public final class OffsetTable {
   static List<OffsetTable> in(Database database, Config config) {
     return modulesIn(config)
         .map(module -> tableOf(database, module))
-        .collect(Collectors.toMap(table -> table.sql("{table}"), table -> table, (one, _) -> one, TreeMap::new))
-        .values().stream()
+        .collect(
+            Collectors.toMap(
+                table -> table.sql("{table}"), table -> table, (one, _) -> one, TreeMap::new))
+        .values()
+        .stream()
         .filter(Table::exists)
         .map(OffsetTable::new)
         .toList();
@@ -53,9 +56,13 @@ public final class OffsetTable {
   /** The module for JDBC spells all names in upper case on Oracle. */
   private static Table tableOf(Database database, Config module) {
     Config names = module.getConfig("offset-store");
-    boolean isOracle = module.hasPath("dialect") && module.getString("dialect").equals("oracle-dialect");
-    boolean isLowerCase = !isOracle && (!names.hasPath("use-lowercase-schema") || names.getBoolean("use-lowercase-schema"));
-    Function<String, String> quoted = name -> database.quoted(isOracle ? name.toUpperCase(Locale.ROOT) : name);
+    boolean isOracle =
+        module.hasPath("dialect") && module.getString("dialect").equals("oracle-dialect");
+    boolean isLowerCase =
+        !isOracle
+            && (!names.hasPath("use-lowercase-schema") || names.getBoolean("use-lowercase-schema"));
+    Function<String, String> quoted =
+        name -> database.quoted(isOracle ? name.toUpperCase(Locale.ROOT) : name);
     String schema = names.hasPath("schema") ? names.getString("schema").strip() : "";
     return new Table(
         database,
@@ -85,7 +92,8 @@ public final class OffsetTable {
         "SELECT DISTINCT {projection_name}, {projection_key}, " + offsetAndRest + " ORDER BY 1, 2",
         row -> {
           if (workers.size() == MAX_ROWS) {
-            throw new IllegalStateException(table.name() + " has more than " + MAX_ROWS + " workers");
+            throw new IllegalStateException(
+                table.name() + " has more than " + MAX_ROWS + " workers");
           }
           workers.add(new Worker(row.text(1), row.text(2), Long.parseLong(row.text(3))));
         });
@@ -94,11 +102,22 @@ public final class OffsetTable {
 
   /** Gives a worker another offset, and fails if the worker has moved on meanwhile. */
   public void set(Worker worker, long offset) {
-    String sql = "UPDATE {table} SET {current_offset} = ? WHERE {projection_name} = ? AND {projection_key} = ? AND {current_offset} = ?";
-    table.database().write(transaction -> {
-      if (transaction.update(table.sql(sql), Long.toString(offset), worker.projection(), worker.key(), Long.toString(worker.offset())) == 0) {
-        throw new IllegalStateException("the worker " + Printable.of(worker.name()) + " still stores offsets");
-      }
-    });
+    String sql =
+        "UPDATE {table} SET {current_offset} = ? WHERE {projection_name} = ? AND {projection_key} ="
+            + " ? AND {current_offset} = ?";
+    table
+        .database()
+        .write(transaction -> {
+          if (transaction.update(
+                  table.sql(sql),
+                  Long.toString(offset),
+                  worker.projection(),
+                  worker.key(),
+                  Long.toString(worker.offset()))
+              == 0) {
+            throw new IllegalStateException(
+                "the worker " + Printable.of(worker.name()) + " still stores offsets");
+          }
+        });
   }
 }

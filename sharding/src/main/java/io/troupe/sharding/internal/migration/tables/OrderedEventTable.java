@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.function.BooleanSupplier;
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.persistence.query.Offset;
-import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 
 /** The events of {@code pekko-persistence-jdbc}, whose orderings are the offsets of its queries. */
 public abstract class OrderedEventTable extends EventTable {
@@ -46,16 +46,22 @@ public abstract class OrderedEventTable extends EventTable {
 
   @Override
   public void place(String id, EventRecord event, PlaceListener each) {
-    place(id, event.getEvent().getSequenceNr(), event.getEvent().getTagsList(), event.getOffset(), each);
+    place(
+        id,
+        event.getEvent().getSequenceNr(),
+        event.getEvent().getTagsList(),
+        event.getOffset(),
+        each);
   }
 
-  private static void place(String id, long number, List<String> tags, long ordering, PlaceListener each) {
-    (tags.isEmpty() ? List.of("") : tags).forEach(tag -> each.found(id, number, tag, Offset.sequence(ordering)));
+  private static void place(
+      String id, long number, List<String> tags, long ordering, PlaceListener each) {
+    (tags.isEmpty() ? List.of("") : tags)
+        .forEach(tag -> each.found(id, number, tag, Offset.sequence(ordering)));
   }
 
   /** Returns the greatest ordering; 0 if there is no row. */
   public long lastOrdering() {
     return table.number("SELECT MAX({ordering}) FROM {table}");
   }
-
 }

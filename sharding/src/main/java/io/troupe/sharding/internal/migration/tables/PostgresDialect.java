@@ -1,9 +1,8 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import io.troupe.sharding.internal.migration.tables.Database.Mode;
 import java.util.List;
 import java.util.stream.Stream;
-
-import io.troupe.sharding.internal.migration.tables.Database.Mode;
 
 /**
  * PostgreSQL 14 and later. All settings end with their transaction, as a pool like PgBouncer needs.
@@ -22,7 +21,8 @@ record PostgresDialect() implements Dialect {
                   case READ, WRITE -> "";
                   case SNAPSHOT -> "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ";
                   case IN_ROUND -> writer + "off";
-                  case OWN, OPEN -> writer + "on; SET LOCAL lock_timeout = '" + MAX_LOCK_SECONDS + "s'";
+                  case OWN, OPEN ->
+                      writer + "on; SET LOCAL lock_timeout = '" + MAX_LOCK_SECONDS + "s'";
                 }));
   }
 
@@ -34,7 +34,8 @@ record PostgresDialect() implements Dialect {
   /** The functions keep the search path, in which no temporary table may hide another. */
   @Override
   public List<String> create(Transaction transaction, Watched first) {
-    String schemas = "SELECT quote_ident(s) FROM unnest(current_schemas(false) || 'pg_temp'::name) s";
+    String schemas =
+        "SELECT quote_ident(s) FROM unnest(current_schemas(false) || 'pg_temp'::name) s";
     return List.of(
         "SET LOCAL search_path = " + String.join(", ", transaction.texts(schemas)),
         "CREATE TABLE IF NOT EXISTS %s (id BIGSERIAL PRIMARY KEY, persistence_id TEXT, sequence_number BIGINT)"
@@ -63,8 +64,9 @@ record PostgresDialect() implements Dialect {
         ("CREATE OR REPLACE FUNCTION %s() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER"
                 + " SET search_path FROM CURRENT AS $troupe$ BEGIN %s RETURN NULL; END $troupe$")
             .formatted(watched.own(""), body),
-        ("CREATE OR REPLACE TRIGGER %s AFTER %s ON %s FOR EACH ROW"
-                + " WHEN (current_setting('troupe.worker', true) IS DISTINCT FROM 'on'%s) EXECUTE FUNCTION %s()")
+        ("CREATE OR REPLACE TRIGGER %s AFTER %s ON %s FOR EACH ROW WHEN"
+             + " (current_setting('troupe.worker', true) IS DISTINCT FROM 'on'%s) EXECUTE FUNCTION"
+             + " %s()")
             .formatted(watched.own(), when, watched.table(), condition, watched.own("")),
         "ALTER TABLE %s ENABLE ALWAYS TRIGGER %s".formatted(watched.table(), watched.own()));
   }
@@ -73,7 +75,8 @@ record PostgresDialect() implements Dialect {
   public List<String> grant(Transaction transaction, Watched first, List<Watched> all) {
     String user = transaction.texts("SELECT quote_ident(current_user)").getFirst();
     return Stream.concat(
-            Stream.of(ChangeLog.MARK, ChangeLog.CHANGES, ChangeLog.REFUSALS).map(it -> "TABLE " + first.own(it)),
+            Stream.of(ChangeLog.MARK, ChangeLog.CHANGES, ChangeLog.REFUSALS)
+                .map(it -> "TABLE " + first.own(it)),
             all.stream().map(it -> "FUNCTION " + it.own("()")))
         .map(it -> "ALTER " + it + " OWNER TO " + user)
         .toList();
@@ -84,7 +87,10 @@ record PostgresDialect() implements Dialect {
     return List.of("DROP FUNCTION IF EXISTS " + watched.own("()") + " CASCADE");
   }
 
-  /** A truncation gives a table or a partition another file, and a trigger that was off another xmin. */
+  /**
+   * A truncation gives a table or a partition another file, and a trigger that was off another
+   * xmin.
+   */
   @Override
   public String fingerprint(Transaction transaction, Watched watched) {
     String query =
@@ -93,7 +99,8 @@ record PostgresDialect() implements Dialect {
         FROM pg_trigger t JOIN pg_class c ON c.oid = t.tgrelid WHERE t.tgname = ? AND t.tgfoid = to_regproc(?)
         HAVING bool_and(t.tgenabled = 'A') AND bool_or(c.oid = to_regclass(?))
         """;
-    return String.join("", transaction.texts(query, watched.own(), watched.own(""), watched.table()));
+    return String.join(
+        "", transaction.texts(query, watched.own(), watched.own(""), watched.table()));
   }
 
   @Override

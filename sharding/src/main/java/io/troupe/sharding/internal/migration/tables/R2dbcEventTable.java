@@ -1,13 +1,13 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.time.temporal.ChronoUnit;
+import io.troupe.sharding.internal.migration.tables.EventTable.NewEvent;
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import io.troupe.sharding.internal.migration.tables.EventTable.NewEvent;
-import org.apache.pekko.persistence.query.Offset;
 import java.util.Optional;
-import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
+import org.apache.pekko.persistence.query.Offset;
 
 /** The table of events of {@code pekko-persistence-r2dbc}. Its order is that of its timestamps. */
 public final class R2dbcEventTable extends EventTable {
@@ -22,11 +22,15 @@ public final class R2dbcEventTable extends EventTable {
 
   /** Returns the offsets of projections by slices, if this user can read them in this database. */
   public Optional<SliceOffsetTable> sliceOffsets() {
-    String isReadable = "SELECT COUNT(*) FROM pg_class WHERE oid = to_regclass(?) AND has_table_privilege(oid, 'SELECT')";
+    String isReadable =
+        "SELECT COUNT(*) FROM pg_class WHERE oid = to_regclass(?) AND has_table_privilege(oid,"
+            + " 'SELECT')";
     return settings.offsetTables().stream()
         .filter(name -> table.number(isReadable, name) > 0)
         .findFirst()
-        .map(name -> new SliceOffsetTable(tables.named(name), tables.named(settings.otherOffsetTable(name)), settings));
+        .map(name ->
+            new SliceOffsetTable(
+                tables.named(name), tables.named(settings.otherOffsetTable(name)), settings));
   }
 
   @Override
@@ -53,7 +57,8 @@ public final class R2dbcEventTable extends EventTable {
   @Override
   public void scan(long after, PlaceListener each) {
     table.query(
-        "SELECT {persistenceId}, {sequenceNumber}, {ordering} FROM {table} e WHERE NOT {deleted} AND {ordering} > ?",
+        "SELECT {persistenceId}, {sequenceNumber}, {ordering} FROM {table} e WHERE NOT {deleted}"
+            + " AND {ordering} > ?",
         row -> each.found(row.text(1), row.number(2), "", offsetOf(row.number(3))),
         after);
   }
@@ -69,11 +74,14 @@ public final class R2dbcEventTable extends EventTable {
 
   @Override
   void insert(Transaction transaction, List<NewEvent> events, boolean isDeleted) {
-    target("").insert(
-        transaction,
-        events.stream()
-            .map(it -> R2dbcTables.stamped(
-                tables.completed(it.id(), "event", rowOf(it, isDeleted)), it.record().getEvent().getTagsList()))
-            .toList());
+    target("")
+        .insert(
+            transaction,
+            events.stream()
+                .map(it ->
+                    R2dbcTables.stamped(
+                        tables.completed(it.id(), "event", rowOf(it, isDeleted)),
+                        it.record().getEvent().getTagsList()))
+                .toList());
   }
 }

@@ -1,16 +1,14 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.Collections;
-import io.troupe.sharding.internal.node.plugins.query.SliceOffsets;
-
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
+import io.troupe.sharding.internal.node.plugins.query.SliceOffsets;
 import java.net.URL;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -177,7 +175,6 @@ final class R2dbcSettings {
     return text(plugin, "schema").isEmpty() ? table : text(plugin, "schema") + "." + table;
   }
 
-
   /** Returns the names that the table of the projections' timestamp offsets may have. */
   List<String> offsetTables() {
     String schema = text(config, OFFSET_STORE + ".schema");
@@ -205,14 +202,17 @@ final class R2dbcSettings {
 
   /** Returns whether the plugin fills further columns or tables by code. */
   boolean writesMore() {
-    return Stream.of("additional-columns", "change-handler").anyMatch(key -> plugin.hasPath(key) && !plugin.getObject(key).isEmpty())
+    return Stream.of("additional-columns", "change-handler")
+            .anyMatch(key -> plugin.hasPath(key) && !plugin.getObject(key).isEmpty())
         || text(plugin, "start-from-snapshot.enabled").matches("on|true|yes");
   }
 
   /** Returns how far back a projection looks for late events, and keeps what it has handled. */
   Duration backtrackingWindow() {
     String key = SHARED + ".query.backtracking.window";
-    return Collections.min(List.of(timeWindow(), config.hasPath(key) ? config.getDuration(key) : Duration.ofMinutes(2)));
+    return Collections.min(
+        List.of(
+            timeWindow(), config.hasPath(key) ? config.getDuration(key) : Duration.ofMinutes(2)));
   }
 
   boolean hasJsonPayloads() {

@@ -1,37 +1,46 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.Collections;
-import java.util.stream.Collectors;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import io.troupe.sharding.internal.proto.store.Snapshot;
-import java.util.SortedMap;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import java.util.stream.Stream;
-
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Queue;
+import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ExtendedActorSystem;
 
 /**
- * The tables of one plugin of {@code pekko-persistence-r2dbc} on PostgreSQL. Each is read as a subquery that gives its columns the keys that a {@link Table} uses.
+ * The tables of one plugin of {@code pekko-persistence-r2dbc} on PostgreSQL. Each is read as a
+ * subquery that gives its columns the keys that a {@link Table} uses.
  */
 final class R2dbcTables implements PluginTables {
   private static final String MICROS = "(EXTRACT(EPOCH FROM db_timestamp) * 1000000)::bigint";
 
   /** The names of the columns by their keys, where they are not the keys in snake case. */
   private static final Map<String, String> COLUMNS =
-      Map.of("sequenceNumber", "seq_nr", "created", "write_timestamp", "snapshotSerId", "ser_id",
-          "snapshotSerManifest", "ser_manifest", "snapshotPayload", "snapshot");
+      Map.of(
+          "sequenceNumber",
+          "seq_nr",
+          "created",
+          "write_timestamp",
+          "snapshotSerId",
+          "ser_id",
+          "snapshotSerManifest",
+          "ser_manifest",
+          "snapshotPayload",
+          "snapshot");
 
   private static final String METADATA = " metaSerId metaSerManifest metaPayload";
 
@@ -93,23 +102,18 @@ final class R2dbcTables implements PluginTables {
     return database;
   }
 
-
-
-
-
-
-
-
   @Override
   public EventTable events() {
     String keys = "sequenceNumber deleted writer tags adapterManifest" + METADATA;
     String times = "%1$s AS ordering, %1$s / 1000 AS \"writeTimestamp\"".formatted(MICROS);
-    return new R2dbcEventTable(view(select("event", keys, times, settings.table())), this, settings);
+    return new R2dbcEventTable(
+        view(select("event", keys, times, settings.table())), this, settings);
   }
 
   @Override
   public SnapshotTable snapshots() {
-    return new SnapshotTable(view(select("snapshot", "sequenceNumber created" + METADATA, "0", settings.table()))) {
+    return new SnapshotTable(
+        view(select("snapshot", "sequenceNumber created" + METADATA, "0", settings.table()))) {
       @Override
       Table target(String id) {
         return tableOf(id);
@@ -132,10 +136,12 @@ final class R2dbcTables implements PluginTables {
   public StateTable states() {
     StringJoiner all = new StringJoiner(" UNION ALL ");
     StringJoiner others = new StringJoiner(" AND ").setEmptyValue("TRUE");
-    settings.customTables().forEach((type, table) -> {
-      all.add(statesIn(table, "entity_type = " + Table.literal(type)));
-      others.add("entity_type <> " + Table.literal(type));
-    });
+    settings
+        .customTables()
+        .forEach((type, table) -> {
+          all.add(statesIn(table, "entity_type = " + Table.literal(type)));
+          others.add("entity_type <> " + Table.literal(type));
+        });
     return new StateTable(view(all.add(statesIn(settings.table(), others.toString())).toString())) {
       @Override
       Table target(String id) {
@@ -152,8 +158,10 @@ final class R2dbcTables implements PluginTables {
 
       @Override
       Optional<SortedMap<String, Object>> rowOf(String id, StateRecord state) {
-        SortedMap<String, Object> row = completed(id, "state", Table.valuesOf("state", state.getState()));
-        return Optional.of(stamped(row, state.getTag().isEmpty() ? List.of() : List.of(state.getTag())));
+        SortedMap<String, Object> row =
+            completed(id, "state", Table.valuesOf("state", state.getState()));
+        return Optional.of(
+            stamped(row, state.getTag().isEmpty() ? List.of() : List.of(state.getTag())));
       }
     };
   }
@@ -203,7 +211,8 @@ final class R2dbcTables implements PluginTables {
     row.putAll(Map.of("slice", EntityTypes.sliceOf(id), "entityType", EntityTypes.of(id)));
     if (settings.hasJsonPayloads()) {
       String json = "COALESCE(NULLIF(convert_from(?, 'UTF8'), ''), '{}')::json";
-      row.computeIfPresent(kind + "Payload", (_, bytes) -> new Table.Expression(json, List.of(bytes)));
+      row.computeIfPresent(
+          kind + "Payload", (_, bytes) -> new Table.Expression(json, List.of(bytes)));
     }
     return row;
   }
@@ -212,7 +221,9 @@ final class R2dbcTables implements PluginTables {
   static SortedMap<String, Object> stamped(SortedMap<String, Object> row, List<String> tags) {
     row.put("dbTimestamp", new Table.Expression("clock_timestamp()", List.of()));
     if (!tags.isEmpty()) {
-      row.put("tags", new Table.Expression("?", Collections.singletonList(tags.toArray(String[]::new))));
+      row.put(
+          "tags",
+          new Table.Expression("?", Collections.singletonList(tags.toArray(String[]::new))));
     }
     return row;
   }

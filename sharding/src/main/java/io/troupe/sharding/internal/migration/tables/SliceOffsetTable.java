@@ -1,13 +1,12 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
+import io.troupe.sharding.internal.proto.store.Slices;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import io.troupe.sharding.internal.proto.store.Slices;
-
-import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
 
 /**
  * The offsets of {@code pekko-projection-r2dbc}. For the journal's events it keeps a row for each
@@ -21,7 +20,8 @@ public final class SliceOffsetTable {
   private static final Pattern RANGE = Pattern.compile("(?<!\\d)(\\d{1,4})-(\\d{1,4})$");
   private static final int LAST_SLICE = 1023;
   private static final String OF_WORKER = " WHERE projection_name = ? AND projection_key = ?";
-  private static final String IN_SLICES = " NOT e.deleted AND e.entity_type = ? AND e.slice BETWEEN ? AND ?";
+  private static final String IN_SLICES =
+      " NOT e.deleted AND e.entity_type = ? AND e.slice BETWEEN ? AND ?";
 
   /** Takes the events of {@link #listUnhandled}. */
   public interface UnhandledListener {
@@ -55,12 +55,15 @@ public final class SliceOffsetTable {
 
   /** Returns the workers that have offsets of the journal. */
   public List<Worker> workers() {
-    return OffsetTable.workers(timestamps, "0 FROM {table} WHERE POSITION('" + ASIDE + "' IN projection_name) <> 1");
+    return OffsetTable.workers(
+        timestamps, "0 FROM {table} WHERE POSITION('" + ASIDE + "' IN projection_name) <> 1");
   }
 
   /** Returns the workers whose rows are set aside. */
   public List<Worker> workersAside() {
-    return OffsetTable.workers(timestamps, "0 FROM {table} WHERE POSITION('" + ASIDE + "' IN projection_name) = 1").stream()
+    return OffsetTable.workers(
+            timestamps, "0 FROM {table} WHERE POSITION('" + ASIDE + "' IN projection_name) = 1")
+        .stream()
         .map(it -> new Worker(it.projection().substring(ASIDE.length()), it.key(), 0))
         .toList();
   }
@@ -73,7 +76,10 @@ public final class SliceOffsetTable {
   /** Returns the entity types of the ids that a projection has handled in the journal. */
   public List<String> typesOf(String projection) {
     return texts(
-        "SELECT DISTINCT split_part(persistence_id, '|', 1) FROM {table} WHERE projection_name IN (?, ?)", projection, ASIDE + projection);
+        "SELECT DISTINCT split_part(persistence_id, '|', 1) FROM {table} WHERE projection_name IN"
+            + " (?, ?)",
+        projection,
+        ASIDE + projection);
   }
 
   /** Returns all entity types of the journal. */
@@ -103,8 +109,14 @@ public final class SliceOffsetTable {
         """
             .formatted(settings.table(), IN_SLICES),
         row -> each.found(row.text(1), row.flag(2), row.number(3)),
-        projection, slices.getMin(), slices.getMax(), slices.getEntityType(), slices.getMin(), slices.getMax(),
-        settings.backtrackingWindow().toMillis() + " milliseconds", limit);
+        projection,
+        slices.getMin(),
+        slices.getMax(),
+        slices.getEntityType(),
+        slices.getMin(),
+        slices.getMax(),
+        settings.backtrackingWindow().toMillis() + " milliseconds",
+        limit);
   }
 
   /**
@@ -113,15 +125,21 @@ public final class SliceOffsetTable {
    * @param offset 0 to have it begin at the beginning
    */
   public void moveIn(Worker worker, long offset) {
-    timestamps.database().write(transaction -> {
-      rename(transaction, worker, worker.projection(), ASIDE + worker.projection());
-      if (offset > 0) {
-        transaction.update(
-            others.sql("INSERT INTO {table} (projection_name, projection_key, current_offset, manifest, mergeable, last_updated)"
-                + " VALUES (?, ?, ?, 'SEQ', FALSE, ?)"),
-            worker.projection(), worker.key(), Long.toString(offset), System.currentTimeMillis());
-      }
-    });
+    timestamps
+        .database()
+        .write(transaction -> {
+          rename(transaction, worker, worker.projection(), ASIDE + worker.projection());
+          if (offset > 0) {
+            transaction.update(
+                others.sql(
+                    "INSERT INTO {table} (projection_name, projection_key, current_offset,"
+                        + " manifest, mergeable, last_updated) VALUES (?, ?, ?, 'SEQ', FALSE, ?)"),
+                worker.projection(),
+                worker.key(),
+                Long.toString(offset),
+                System.currentTimeMillis());
+          }
+        });
   }
 
   /**
@@ -139,26 +157,42 @@ public final class SliceOffsetTable {
         ORDER BY persistence_id, seq_nr DESC ON CONFLICT DO NOTHING
         """
             .formatted(settings.table(), IN_SLICES);
-    timestamps.database().write(transaction -> {
-      rename(transaction, worker, ASIDE + worker.projection(), worker.projection());
-      for (Slices slices : handled) {
-        transaction.update(timestamps.sql(sql), slices.getEntityType(), slices.getMin(), slices.getMax(),
-            worker.projection(), worker.key(), settings.timeWindow().toMillis() + " milliseconds");
-      }
-    });
+    timestamps
+        .database()
+        .write(transaction -> {
+          rename(transaction, worker, ASIDE + worker.projection(), worker.projection());
+          for (Slices slices : handled) {
+            transaction.update(
+                timestamps.sql(sql),
+                slices.getEntityType(),
+                slices.getMin(),
+                slices.getMax(),
+                worker.projection(),
+                worker.key(),
+                settings.timeWindow().toMillis() + " milliseconds");
+          }
+        });
   }
 
   private void rename(Transaction transaction, Worker worker, String from, String to) {
-    transaction.update(others.sql("DELETE FROM {table}" + OF_WORKER), worker.projection(), worker.key());
-    transaction.update(timestamps.sql("UPDATE {table} SET projection_name = ?" + OF_WORKER), to, from, worker.key());
+    transaction.update(
+        others.sql("DELETE FROM {table}" + OF_WORKER), worker.projection(), worker.key());
+    transaction.update(
+        timestamps.sql("UPDATE {table} SET projection_name = ?" + OF_WORKER),
+        to,
+        from,
+        worker.key());
   }
-
 
   /** Returns the slices that a worker's key ends with, as in {@code carts-0-255}. */
   public static Optional<Slices> rangeOf(Worker worker) {
     return Optional.of(RANGE.matcher(worker.key()))
         .filter(Matcher::find)
-        .map(it -> Slices.newBuilder().setMin(Integer.parseInt(it.group(1))).setMax(Integer.parseInt(it.group(2))).build());
+        .map(it ->
+            Slices.newBuilder()
+                .setMin(Integer.parseInt(it.group(1)))
+                .setMax(Integer.parseInt(it.group(2)))
+                .build());
   }
 
   /** Returns the events of some types that a worker reads; of all slices, if its key names none. */

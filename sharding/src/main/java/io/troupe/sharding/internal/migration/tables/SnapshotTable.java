@@ -1,12 +1,12 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.util.ArrayList;
-import java.util.function.BiConsumer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 
 /** The snapshots of another plugin, as its table has them. Thread-safe; all methods block. */
 public class SnapshotTable extends IdTable {
@@ -52,7 +52,11 @@ public class SnapshotTable extends IdTable {
   /** Returns the newest snapshot of an id up to a number. */
   public Optional<Snapshot> newest(String id, long upTo) {
     List<Snapshot> found = new ArrayList<>();
-    read("{persistenceId} = ? AND {sequenceNumber} <= ?", (_, snapshot) -> found.add(snapshot), id, upTo);
+    read(
+        "{persistenceId} = ? AND {sequenceNumber} <= ?",
+        (_, snapshot) -> found.add(snapshot),
+        id,
+        upTo);
     return found.stream().findFirst();
   }
 
@@ -65,31 +69,39 @@ public class SnapshotTable extends IdTable {
         JOIN {table} e ON e.{persistenceId} = n.owner_id AND e.{sequenceNumber} = n.newest
         """
             .formatted(contentColumns(), condition);
-    table.database().readAtOneMoment(transaction ->
-        transaction.query(
-            table.sql(query),
-            row -> {
-              Snapshot.Builder snapshot = Snapshot.newBuilder().setSequenceNr(row.number(2));
-              readContent(transaction, row, snapshot.setTimestamp(Math.max(0, row.number(3))));
-              each.accept(row.text(1), snapshot.build());
-            },
-            values));
+    table
+        .database()
+        .readAtOneMoment(transaction ->
+            transaction.query(
+                table.sql(query),
+                row -> {
+                  Snapshot.Builder snapshot = Snapshot.newBuilder().setSequenceNr(row.number(2));
+                  readContent(transaction, row, snapshot.setTimestamp(Math.max(0, row.number(3))));
+                  each.accept(row.text(1), snapshot.build());
+                },
+                values));
   }
 
   /** Replaces a snapshot with the same number. */
   public void save(String id, Snapshot snapshot) {
     long number = snapshot.getSequenceNr();
     SortedMap<String, Object> row = rowOf(id, snapshot);
-    row.putAll(Map.of("persistenceId", id, "sequenceNumber", number, "created", snapshot.getTimestamp()));
-    table.database().write(transaction -> {
-      delete(transaction, id, keepsOnlyOne() ? ">= 0" : "= " + number);
-      target(id).insert(transaction, List.of(row));
-    });
+    row.putAll(
+        Map.of("persistenceId", id, "sequenceNumber", number, "created", snapshot.getTimestamp()));
+    table
+        .database()
+        .write(transaction -> {
+          delete(transaction, id, keepsOnlyOne() ? ">= 0" : "= " + number);
+          target(id).insert(transaction, List.of(row));
+        });
   }
 
   /** Deletes the snapshots before a number, but for those that were saved before a time. */
   public void deleteBefore(String id, long number, long savedSinceMillis) {
-    table.database().write(transaction -> delete(transaction, id, "< " + number + " AND {created} >= " + savedSinceMillis));
+    table
+        .database()
+        .write(transaction ->
+            delete(transaction, id, "< " + number + " AND {created} >= " + savedSinceMillis));
   }
 
   public void deleteAfter(String id, long number) {
@@ -97,6 +109,9 @@ public class SnapshotTable extends IdTable {
   }
 
   private void delete(Transaction transaction, String id, String ofNumber) {
-    transaction.update(target(id).sql("DELETE FROM {table} WHERE {persistenceId} = ? AND {sequenceNumber} " + ofNumber), id);
+    transaction.update(
+        target(id)
+            .sql("DELETE FROM {table} WHERE {persistenceId} = ? AND {sequenceNumber} " + ofNumber),
+        id);
   }
 }

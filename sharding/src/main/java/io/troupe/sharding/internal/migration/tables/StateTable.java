@@ -1,12 +1,11 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.SortedMap;
-
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BiConsumer;
 
 /** The durable states of another plugin, as its table has them. Thread-safe; all methods block. */
@@ -15,7 +14,6 @@ public class StateTable extends IdTable {
   StateTable(Table table) {
     super(table);
   }
-
 
   @Override
   List<Watched> watched() {
@@ -35,9 +33,6 @@ public class StateTable extends IdTable {
                 row.text(1),
                 StateRecord.newBuilder().setTag(row.text(2)).setTimestamp(row.number(3)).build()));
   }
-
-
-
 
   /** Reads the states of all ids that have one of some beginnings, in one scan. */
   public void readAll(List<String> beginnings, BiConsumer<String, StateRecord> each) {
@@ -74,8 +69,6 @@ public class StateTable extends IdTable {
     return state.build();
   }
 
-
-
   /** Returns the values of all columns but the id and the revision; empty if there is no row. */
   Optional<SortedMap<String, Object>> rowOf(String id, StateRecord state) {
     SortedMap<String, Object> row = Table.valuesOf("state", state.getState());
@@ -87,12 +80,18 @@ public class StateTable extends IdTable {
   /** Replaces a lower revision, and gives the state the next offset. */
   public void save(String id, StateRecord state) {
     Table target = target(id);
-    table.database().write(transaction -> {
-      transaction.update(target.sql("DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ?"), id, state.getRevision());
-      rowOf(id, state).ifPresent(row -> {
-        row.putAll(Map.of("persistenceId", id, "revision", state.getRevision()));
-        target.insert(transaction, List.of(row));
-      });
-    });
+    table
+        .database()
+        .write(transaction -> {
+          transaction.update(
+              target.sql("DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ?"),
+              id,
+              state.getRevision());
+          rowOf(id, state)
+              .ifPresent(row -> {
+                row.putAll(Map.of("persistenceId", id, "revision", state.getRevision()));
+                target.insert(transaction, List.of(row));
+              });
+        });
   }
 }

@@ -1,20 +1,19 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.util.ArrayList;
-import troupe.shaded.protobuf.ByteString;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.util.SortedMap;
 import java.util.TreeMap;
-
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * The names of one table. Statements name a column by its key in the settings of {@code
@@ -38,7 +37,9 @@ record Table(Database database, String schema, String name, UnaryOperator<String
     return KEY.matcher(template)
         .replaceAll(key ->
             Matcher.quoteReplacement(
-                key.group(1).equals("table") ? schema + name : database.quoted(columns.apply(key.group(1)))));
+                key.group(1).equals("table")
+                    ? schema + name
+                    : database.quoted(columns.apply(key.group(1)))));
   }
 
   static String literal(String text) {
@@ -48,7 +49,10 @@ record Table(Database database, String schema, String name, UnaryOperator<String
   /** Returns this table for triggers that note the id of a row, and the number in a column. */
   Watched watchedBy(String number) {
     return new Watched(
-        schema, name, sql("{persistenceId}"), row -> sql("SELECT %1$s.{persistenceId}, %1$s.{%2$s}".formatted(row, number)));
+        schema,
+        name,
+        sql("{persistenceId}"),
+        row -> sql("SELECT %1$s.{persistenceId}, %1$s.{%2$s}".formatted(row, number)));
   }
 
   /** Runs a query in a transaction of its own. */
@@ -81,7 +85,8 @@ record Table(Database database, String schema, String name, UnaryOperator<String
   /** Returns the column that {@link #payload} reads. */
   String payloadColumn(String key) {
     return database.nestsQueries()
-        ? "CASE WHEN OCTET_LENGTH(e.{%1$s}) <= %2$s THEN e.{%1$s} END".formatted(key, MAX_BYTES_IN_ROW)
+        ? "CASE WHEN OCTET_LENGTH(e.{%1$s}) <= %2$s THEN e.{%1$s} END"
+            .formatted(key, MAX_BYTES_IN_ROW)
         : "e.{" + key + "}";
   }
 
@@ -90,7 +95,8 @@ record Table(Database database, String schema, String name, UnaryOperator<String
    *
    * @param first the place of the first of its {@link #objectColumns}
    */
-  Optional<Serialized> object(Transaction transaction, Transaction.Row row, String kind, int first) {
+  Optional<Serialized> object(
+      Transaction transaction, Transaction.Row row, String kind, int first) {
     if (!row.flag(first)) {
       return Optional.empty();
     }
@@ -107,14 +113,18 @@ record Table(Database database, String schema, String name, UnaryOperator<String
     List<ByteString> found = new ArrayList<>(row.bytes(column).stream().toList());
     if (found.isEmpty()) {
       transaction.query(
-          sql("SELECT e.{%s} FROM {table} e WHERE e.{persistenceId} = ? AND e.{%s} = ?"
+          sql(
+              "SELECT e.{%s} FROM {table} e WHERE e.{persistenceId} = ? AND e.{%s} = ?"
                   .formatted(key, key.startsWith("state") ? "revision" : "sequenceNumber")),
           large -> large.bytes(1).ifPresent(found::add),
           row.text(1),
           row.number(2));
     }
-    return found.stream().findFirst()
-        .orElseThrow(() -> new IllegalStateException("a row of " + name + " has gone while it was read: copy again"));
+    return found.stream()
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "a row of " + name + " has gone while it was read: copy again"));
   }
 
   /** Returns the values of an object's columns by their keys, in a map that takes further ones. */
@@ -135,7 +145,9 @@ record Table(Database database, String schema, String name, UnaryOperator<String
     for (int at = 0; at < rows.size(); at++) {
       SortedMap<String, Object> row = rows.get(at);
       List<Expression> values =
-          row.values().stream().map(it -> it instanceof Expression own ? own : new Expression("?", List.of(it))).toList();
+          row.values().stream()
+              .map(it -> it instanceof Expression own ? own : new Expression("?", List.of(it)))
+              .toList();
       alike.add(values.stream().flatMap(it -> it.values().stream()).toArray());
       if (at + 1 == rows.size() || !rows.get(at + 1).keySet().equals(row.keySet())) {
         transaction.updateAll(

@@ -1,23 +1,23 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import org.apache.pekko.actor.ActorSystem;
-import java.util.ArrayList;
-import java.util.function.BiFunction;
 import com.typesafe.config.Config;
-import io.troupe.sharding.internal.base.ConfiguredPlugins;
-import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.CopySource;
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.internal.base.ConfiguredPlugins;
+import io.troupe.sharding.internal.base.PluginKind;
+import java.util.ArrayList;
 import java.util.EnumMap;
-import org.apache.pekko.actor.ExtendedActorSystem;
-import java.util.function.Function;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.troupe.sharding.internal.base.PluginKind;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the tables behind the plugins of a copy, and connects when one is asked for. It loads
@@ -41,7 +41,10 @@ public final class Tables implements AutoCloseable {
           "snapshot store", R2DBC + "snapshot.R2dbcSnapshotStore",
           "state store", R2DBC + "state.R2dbcDurableStateStoreProvider");
 
-  /** The purpose for which a table is wanted. Each use is possible for fewer plugins than the one before. */
+  /**
+   * The purpose for which a table is wanted. Each use is possible for fewer plugins than the one
+   * before.
+   */
   public enum Use {
     LISTING,
     READING,
@@ -70,7 +73,9 @@ public final class Tables implements AutoCloseable {
    * @param pluginOfEntity as in {@link TablesOfKind}
    */
   public Tables(
-      ActorSystem system, Map<PluginKind, List<String>> plugins, BiFunction<PluginKind, String, Optional<String>> pluginOfEntity) {
+      ActorSystem system,
+      Map<PluginKind, List<String>> plugins,
+      BiFunction<PluginKind, String, Optional<String>> pluginOfEntity) {
     this.system = (ExtendedActorSystem) system;
     this.config = system.settings().config();
     this.plugins = plugins;
@@ -100,7 +105,11 @@ public final class Tables implements AutoCloseable {
 
   /** Returns the tables of a class, such as the journals of JDBC. */
   public <T extends IdTable> List<T> all(Class<T> type) {
-    return Stream.of(PluginKind.values()).flatMap(kind -> all(kind).stream()).filter(type::isInstance).map(type::cast).toList();
+    return Stream.of(PluginKind.values())
+        .flatMap(kind -> all(kind).stream())
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
   }
 
   private static <T extends IdTable> List<T> allOf(Optional<TablesOfKind<T>> tables) {
@@ -114,8 +123,14 @@ public final class Tables implements AutoCloseable {
     if (ids.isEmpty() || ids.stream().anyMatch(id -> obstacle(id, use).isPresent())) {
       return Optional.empty();
     }
-    return Optional.of((TablesOfKind<T>) found.computeIfAbsent(kind, _ ->
-        new TablesOfKind<>(ids.stream().map(this::connected).map(table).toList(), id -> pluginOfEntity.apply(kind, id))));
+    return Optional.of(
+        (TablesOfKind<T>)
+            found.computeIfAbsent(
+                kind,
+                _ ->
+                    new TablesOfKind<>(
+                        ids.stream().map(this::connected).map(table).toList(),
+                        id -> pluginOfEntity.apply(kind, id))));
   }
 
   private List<String> idsOf(PluginKind kind) {
@@ -132,7 +147,10 @@ public final class Tables implements AutoCloseable {
 
   /** Returns the offsets of JDBC and Slick projections in the database of the first journal. */
   public List<OffsetTable> offsets() {
-    return all(OrderedEventTable.class).stream().limit(1).flatMap(it -> OffsetTable.in(it.table.database(), config).stream()).toList();
+    return all(OrderedEventTable.class).stream()
+        .limit(1)
+        .flatMap(it -> OffsetTable.in(it.table.database(), config).stream())
+        .toList();
   }
 
   /** Returns the same for R2DBC. */
@@ -151,13 +169,24 @@ public final class Tables implements AutoCloseable {
   /** Returns a new change log for each plugin; none unless all can have one. */
   public List<ChangeLog> changeLogs() {
     List<ChangeLog> logs = new ArrayList<>();
-    if (obstacle(Use.WRITING).isPresent() || all(IdTable.class).stream().anyMatch(it -> it.table.database().dialect().isEmpty())) {
+    if (obstacle(Use.WRITING).isPresent()
+        || all(IdTable.class).stream().anyMatch(it -> it.table.database().dialect().isEmpty())) {
       return logs;
     }
     List<Watched> offsets =
-        Stream.concat(offsets().stream().map(OffsetTable::watched), sliceOffsets().map(SliceOffsetTable::watched).stream()).toList();
+        Stream.concat(
+                offsets().stream().map(OffsetTable::watched),
+                sliceOffsets().map(SliceOffsetTable::watched).stream())
+            .toList();
     for (PluginKind kind : PluginKind.values()) {
-      all(kind).forEach(it -> logs.add(new ChangeLog(kind, it.table.database(), it.watched(), logs.isEmpty() ? offsets : List.of())));
+      all(kind)
+          .forEach(it ->
+              logs.add(
+                  new ChangeLog(
+                      kind,
+                      it.table.database(),
+                      it.watched(),
+                      logs.isEmpty() ? offsets : List.of())));
     }
     return logs;
   }
@@ -170,7 +199,10 @@ public final class Tables implements AutoCloseable {
   private synchronized PluginTables connected(String pluginId) {
     return open.computeIfAbsent(
         pluginId,
-        id -> isR2dbc(id) ? new R2dbcTables(system, id, new R2dbcSettings(config, id)) : new JdbcTables(system, id));
+        id ->
+            isR2dbc(id)
+                ? new R2dbcTables(system, id, new R2dbcSettings(config, id))
+                : new JdbcTables(system, id));
   }
 
   private boolean isR2dbc(String id) {
@@ -179,7 +211,8 @@ public final class Tables implements AutoCloseable {
 
   /** Returns whether a plugin is of a kind, such as "journal", and is used without its classes. */
   public boolean needsOnlySettings(String id, String kind, Use use) {
-    return config.getString(id + ".class").equals(R2DBC_PLUGINS.get(kind)) && obstacle(id, use).isEmpty();
+    return config.getString(id + ".class").equals(R2DBC_PLUGINS.get(kind))
+        && obstacle(id, use).isEmpty();
   }
 
   /** Returns why a use must go through the plugin. */
@@ -192,16 +225,21 @@ public final class Tables implements AutoCloseable {
     }
     String className = config.getString(id + ".class");
     if (!className.equals(JDBC + "state.JdbcDurableStateStoreProvider") && !knowsDao(config, id)) {
-      return Optional.of(className.startsWith(JDBC) ? "its dao is not the default one" : "only the plugin knows how it stores them");
+      return Optional.of(
+          className.startsWith(JDBC)
+              ? "its dao is not the default one"
+              : "only the plugin knows how it stores them");
     } else if (use == Use.LISTING) {
       return Optional.empty();
     } else if (!className.startsWith(JDBC)) {
-      return Optional.of("its class is not that of pekko-persistence-jdbc, and may change payloads");
+      return Optional.of(
+          "its class is not that of pekko-persistence-jdbc, and may change payloads");
     }
     Database database = connected(id).database();
     return database.isServed()
         ? Optional.empty()
-        : Optional.of("its database is " + database.product() + ", and not PostgreSQL, MariaDB or H2");
+        : Optional.of(
+            "its database is " + database.product() + ", and not PostgreSQL, MariaDB or H2");
   }
 
   /** Returns a warning for each plugin through which a copy has passed objects instead of bytes. */
@@ -215,9 +253,14 @@ public final class Tables implements AutoCloseable {
   }
 
   private Optional<String> warning(PluginKind kind, String what, long count, Use use) {
-    return idsOf(kind).stream().filter(_ -> count > 0).findFirst().flatMap(id -> obstacle(id, use).map(why ->
-        "%s were serialized again, which drops each stored field that their classes lack. They went through %s, as %s"
-            .formatted(what, id, why)));
+    return idsOf(kind).stream()
+        .filter(_ -> count > 0)
+        .findFirst()
+        .flatMap(id ->
+            obstacle(id, use)
+                .map(why ->
+                    "%s were serialized again, which drops each stored field that their classes lack. They went through %s, as %s"
+                        .formatted(what, id, why)));
   }
 
   @Override

@@ -1,12 +1,12 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
 
 /**
  * The tables of all journals, all snapshot stores, or all state stores of a source. There is mostly
@@ -40,12 +40,20 @@ public final class TablesOfKind<T extends IdTable> {
   public T writing(String id) {
     String type = id.substring(0, id.indexOf('|') + 1);
     return only(table -> table.has(id), "it")
-        .or(() -> pluginOfEntity.apply(id).flatMap(plugin ->
-            all.stream().filter(it -> plugin.isEmpty() || it.pluginId().equals(plugin)).findFirst()))
+        .or(() ->
+            pluginOfEntity
+                .apply(id)
+                .flatMap(plugin ->
+                    all.stream()
+                        .filter(it -> plugin.isEmpty() || it.pluginId().equals(plugin))
+                        .findFirst()))
         .or(() -> Optional.ofNullable(ofTypes.get(type)))
-        .or(() -> only(table -> table.hasAny(type), "ids of its type").map(it -> noteType(type, it)))
-        .orElseThrow(() -> new RefusedIdException(
-            "no plugin has an id of its type, and no behavior names one, so its table is not known"));
+        .or(() ->
+            only(table -> table.hasAny(type), "ids of its type").map(it -> noteType(type, it)))
+        .orElseThrow(() ->
+            new RefusedIdException(
+                "no plugin has an id of its type, and no behavior names one, so its table is not"
+                    + " known"));
   }
 
   private T noteType(String type, T table) {
@@ -60,7 +68,8 @@ public final class TablesOfKind<T extends IdTable> {
     List<T> found = all.size() == 1 ? all : all.stream().filter(has).toList();
     if (found.size() > 1) {
       throw new RefusedIdException(
-          "both %s and %s have %s, and a cluster has one store".formatted(found.get(0).pluginId(), found.get(1).pluginId(), what));
+          "both %s and %s have %s, and a cluster has one store"
+              .formatted(found.get(0).pluginId(), found.get(1).pluginId(), what));
     }
     return found.stream().findFirst();
   }

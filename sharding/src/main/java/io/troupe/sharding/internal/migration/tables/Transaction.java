@@ -1,12 +1,11 @@
 package io.troupe.sharding.internal.migration.tables;
 
-import java.util.ArrayList;
-
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -82,7 +81,6 @@ final class Transaction {
     }
   }
 
-
   /** Passes on each row. The consumer may run further queries of this transaction. */
   void query(String sql, Consumer<Row> each, Object... values) {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -105,7 +103,6 @@ final class Transaction {
     query(sql, row -> found[0] = row.number(1), values);
     return found[0];
   }
-
 
   /** Returns the texts in the first column of a query. */
   List<String> texts(String sql, Object... values) {

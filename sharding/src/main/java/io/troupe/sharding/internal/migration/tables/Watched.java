@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.migration.tables;
 
 import java.util.Locale;
-
 import java.util.function.UnaryOperator;
 
 /**
@@ -9,7 +8,8 @@ import java.util.function.UnaryOperator;
  *
  * @param schema empty, or the schema as SQL has it, with its dot
  * @param name as SQL has it
- * @param key the first column of its primary key; of a table of offsets, the parts of a worker's name
+ * @param key the first column of its primary key; of a table of offsets, the parts of a worker's
+ *     name
  * @param forRow gets OLD or NEW. For a plugin's table, it returns the query of the persistence id
  *     and the sequence number that such a row belongs to. For a table of offsets, it returns the
  *     condition that the row has an offset of the database

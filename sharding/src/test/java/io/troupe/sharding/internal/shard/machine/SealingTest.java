@@ -21,7 +21,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sealed shard takes no change of the application's data (I91). */
+/**
+ * A sealed shard takes no change of the application's data (I91), and no shard one of a former
+ * worker (I93).
+ */
 class SealingTest {
   private static final String ANNA = "Account|anna";
   private static final Writer WRITER = new Writer("first", 1);
@@ -86,6 +89,17 @@ class SealingTest {
     apply(seal(6, true));
     apply(WRITER.append(ANNA, 1, 1));
     assertThat(shard.events(ANNA)).containsExactly(1L);
+  }
+
+  @Test
+  void the_writes_of_a_former_worker_are_refused_also_after_a_restart() throws IOException {
+    Command state = putState("Profile|anna", 1, 1, "state");
+    apply(seal(5, false));
+    apply(seal(7, false));
+    shard.restart();
+
+    assertThat(apply(state.toBuilder().setWorker(5).build())).isEqualTo(Sealing.OF_FORMER_WORKER);
+    assertThat(apply(state.toBuilder().setWorker(7).build()).hasRefused()).isFalse();
   }
 
   @Test

@@ -103,7 +103,7 @@ public final class Copy implements Closeable {
         .events(stored)
         .forEachOrdered(event -> {
           EventRecord.Builder record = event.toBuilder().setPrevious(previous[0]);
-          
+
           previous[0] = Entity.numberOf(event);
           order[0] = Math.max(order[0], staging.orderOf(event));
           addMissing(order[0], history.toBuilder().addEvents(record).build());
@@ -123,7 +123,6 @@ public final class Copy implements Closeable {
     }
     missingCount.increment();
   }
-
 
   /** Sets a check that may end {@link #write} by throwing. It runs often, and must not block. */
   public void beforeEachWrite(Runnable check) {

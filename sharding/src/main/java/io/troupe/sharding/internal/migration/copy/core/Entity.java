@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
 import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
@@ -37,7 +36,7 @@ public record Entity(StagedId.Builder staged, Spool spool) {
         .filter(page -> page.getNumber() > after)
         .flatMap(page -> spool.read(page).getHistory().getEventsList().stream())
         .filter(event -> numberOf(event) > after)
-.map(rows::complete);
+        .map(rows::complete);
   }
 
   public static long numberOf(EventRecord event) {

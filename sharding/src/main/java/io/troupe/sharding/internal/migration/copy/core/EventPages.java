@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
 import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedPlace;

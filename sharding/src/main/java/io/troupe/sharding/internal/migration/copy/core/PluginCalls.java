@@ -1,10 +1,9 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
 import io.troupe.sharding.internal.migration.tables.DatabaseFailure;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;

@@ -1,8 +1,7 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.migration.export.JsonLine;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.migration.copy.core;
 
 import io.troupe.sharding.internal.migration.export.JsonLine;
 import io.troupe.sharding.internal.node.job.Refusal;
-import io.troupe.sharding.internal.proto.copy.CopiedChoice;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +35,6 @@ public final class SharedTags {
       side.computeIfAbsent(tag, same -> TypeFilter.typeOf(id));
     }
   }
-
-
 
   /** Throws a {@link Refusal} that names the shared tags, or returns warnings. */
   public List<String> requireNone() {

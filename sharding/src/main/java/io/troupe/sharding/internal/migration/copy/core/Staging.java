@@ -1,14 +1,13 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
-import io.troupe.sharding.internal.proto.store.EventRecord;
-import io.troupe.sharding.internal.migration.source.TimeOffsets;
-
 import io.troupe.sharding.internal.base.ScratchSpace;
 import io.troupe.sharding.internal.migration.export.RecordSink;
 import io.troupe.sharding.internal.migration.export.Scope;
+import io.troupe.sharding.internal.migration.source.TimeOffsets;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
+import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import java.io.Closeable;
 import java.io.IOException;
@@ -65,7 +64,9 @@ public final class Staging implements RecordSink, Closeable {
   }
 
   long orderOf(EventRecord event) {
-    return isOrderedByTime && event.getOffset() == 0 ? event.getEvent().getTimestamp() * TimeOffsets.TICKS_IN_MILLI : event.getOffset();
+    return isOrderedByTime && event.getOffset() == 0
+        ? event.getEvent().getTimestamp() * TimeOffsets.TICKS_IN_MILLI
+        : event.getOffset();
   }
 
   /** Returns whether nothing was staged. */

@@ -1,8 +1,7 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.base.Classes;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.node.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.serialized.Serialized;

@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.migration.copy.core;
 
-import java.util.Set;
-
 import io.troupe.sharding.internal.migration.tables.Collation;
 import io.troupe.sharding.internal.migration.tables.Collations;
 import io.troupe.sharding.internal.node.job.Refusal;
@@ -9,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.migration.copy.file;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
@@ -13,6 +11,7 @@ import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.copy.store.StoreRows;
 import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.SavedReceipt;
 import io.troupe.sharding.internal.proto.rows.Delivery;

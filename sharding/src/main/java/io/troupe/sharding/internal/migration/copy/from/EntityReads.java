@@ -1,20 +1,18 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
-import io.troupe.sharding.internal.base.PluginKind;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
-import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
-import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.CopySource;
+import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.base.pekko.SnapshotClient;
 import io.troupe.sharding.internal.migration.copy.core.EventPages;
 import io.troupe.sharding.internal.migration.copy.core.PluginCalls;
 import io.troupe.sharding.internal.migration.copy.core.Spool;
 import io.troupe.sharding.internal.migration.source.EventTimes;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
-import io.troupe.sharding.internal.migration.source.TimeOffsets;
+import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.node.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.export.StagedId;
@@ -131,7 +129,6 @@ public final class EntityReads {
         () -> probe(wanted.getId()));
   }
 
-
   /** An id that has saved a snapshot after the scan of the events is read again. */
   private static boolean isScanned(StagedId wanted) {
     return wanted.hasHistory()
@@ -139,9 +136,11 @@ public final class EntityReads {
             .allMatch(it -> it.getNumber() <= wanted.getHistory().getHighest());
   }
 
-  /** Throws unless all plugins answer. The failure of a table says itself whether it concerns a row. */
+  /**
+   * Throws unless all plugins answer. The failure of a table says itself whether it concerns a row.
+   */
   private void probe(String id) {
-    
+
     Optional.ofNullable(journal).ifPresent(it -> PluginCalls.probe(id, it::highest));
     Optional.ofNullable(snapshots)
         .ifPresent(it -> Blocking.await(it.newest(PluginCalls.PROBE, Long.MAX_VALUE)));
@@ -167,13 +166,20 @@ public final class EntityReads {
       UnaryOperator<PersistentRepr> timed = times.of(id, from, highest);
       Set<String> spellings = new ConcurrentSkipListSet<>(Set.of(id));
       // A replay of JDBC 1.1 may end at a gap, so the next one goes on behind it.
-      for (long next = from, before = 0; next > before && next <= highest; before = next, next = pages.last() + 1) {
-      source.replay(id, next, highest, Long.MAX_VALUE, event -> {
-            if (checksSpellings && spellings.size() == 1) {
-              spellings.add(event.persistenceId());
-            }
-            fragments.addEvent(id, pages, record(timed.apply(event)));
-          });
+      for (long next = from, before = 0;
+          next > before && next <= highest;
+          before = next, next = pages.last() + 1) {
+        source.replay(
+            id,
+            next,
+            highest,
+            Long.MAX_VALUE,
+            event -> {
+              if (checksSpellings && spellings.size() == 1) {
+                spellings.add(event.persistenceId());
+              }
+              fragments.addEvent(id, pages, record(timed.apply(event)));
+            });
       }
       if (spellings.size() > 1) {
         throw new RefusedIdException(SourceSpellings.mixed(spellings));
@@ -212,7 +218,6 @@ public final class EntityReads {
     return EventRecord.newBuilder()
         .setEvent(event.toBuilder().setTimestamp(Math.max(0, stored.timestamp())))
         .setWriter(Objects.requireNonNullElse(stored.writerUuid(), ""))
-        
         .build();
   }
 
@@ -234,7 +239,9 @@ public final class EntityReads {
   }
 
   private long highestOnce(String id) {
-    return journal != null ? journal.highest(id) : tables.events().orElseThrow().reading(id).bounds(id).highest();
+    return journal != null
+        ? journal.highest(id)
+        : tables.events().orElseThrow().reading(id).bounds(id).highest();
   }
 
   private Optional<Snapshot> snapshotUpTo(String id, long number) {
@@ -267,7 +274,8 @@ public final class EntityReads {
     if (tables.states().isPresent()) {
       tables
           .states()
-          .get().reading(staged.getId())
+          .get()
+          .reading(staged.getId())
           .read(staged.getId())
           .ifPresent(state -> fragments.addState(staged, state));
       return;

@@ -1,10 +1,9 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
-import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
 import io.troupe.sharding.internal.migration.copy.core.EventPages;
 import io.troupe.sharding.internal.migration.copy.core.Spool;
+import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.DurableState;
 import io.troupe.sharding.internal.proto.backup.History;
@@ -21,11 +20,11 @@ record Fragments(Spool spool, int maxObjectBytes) {
   /** A command holds at most so many bytes beside an object and its texts. */
   private static final int COMMAND_BYTES = 64;
 
-
   void addEvent(String id, EventPages pages, EventRecord record) {
     Event event = record.getEvent();
     if (!event.hasEvent()) {
-      throw new RefusedIdException("the row of its event " + event.getSequenceNr() + " has no event of Pekko");
+      throw new RefusedIdException(
+          "the row of its event " + event.getSequenceNr() + " has no event of Pekko");
     }
     requireSize(
         "event " + event.getSequenceNr(), id + record.getWriter(), event.getSerializedSize());
@@ -34,12 +33,14 @@ record Fragments(Spool spool, int maxObjectBytes) {
 
   static void addHistory(StagedId.Builder staged, EventPages pages, Bounds bounds) {
     long last = bounds.first() == 0 ? bounds.highest() : bounds.last();
-    staged.addAllEvents(pages.end()).setHistory(
-        History.newBuilder()
-            .setPersistenceId(staged.getId())
-            .setDeletedTo(bounds.first() == 0 ? last : bounds.first() - 1)
-            .setHighest(last)
-            .setSkippedTo(bounds.highest() > last ? bounds.highest() : 0));
+    staged
+        .addAllEvents(pages.end())
+        .setHistory(
+            History.newBuilder()
+                .setPersistenceId(staged.getId())
+                .setDeletedTo(bounds.first() == 0 ? last : bounds.first() - 1)
+                .setHighest(last)
+                .setSkippedTo(bounds.highest() > last ? bounds.highest() : 0));
   }
 
   void addSnapshot(StagedId.Builder staged, Snapshot snapshot) {

@@ -30,7 +30,6 @@ final class Listing implements Closeable {
       counter.count();
       listing.add(mark.apply(StagedId.newBuilder().setId(id)));
     }
-
   }
 
   /**
@@ -51,8 +50,6 @@ final class Listing implements Closeable {
   long offered() {
     return offered;
   }
-
-
 
   void add(StagedId.Builder found) {
     offered++;

@@ -1,33 +1,36 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.troupe.sharding.internal.migration.tables.Collations;
-import io.troupe.sharding.internal.migration.copy.store.CopyNotes;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.migration.copy.core.Counter;
-import java.io.IOException;
-import io.troupe.sharding.internal.node.job.Job;
-import java.util.List;
-import org.apache.pekko.persistence.query.Offset;
-import java.util.Optional;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
-import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-import org.apache.pekko.persistence.query.Sequence;
 import io.troupe.sharding.internal.migration.copy.core.SharedTags;
-import io.troupe.sharding.internal.migration.tables.SnapshotTable;
-import io.troupe.sharding.internal.migration.source.SourceIndex;
-import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.migration.copy.core.Staging;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
-import io.troupe.sharding.internal.migration.tables.TablesOfKind;
 import io.troupe.sharding.internal.migration.copy.core.TagSpellings;
-import io.troupe.sharding.internal.migration.source.TimeOffsets;
 import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
+import io.troupe.sharding.internal.migration.copy.store.CopyNotes;
+import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.source.SourceIndex;
+import io.troupe.sharding.internal.migration.source.TimeOffsets;
+import io.troupe.sharding.internal.migration.tables.Collations;
+import io.troupe.sharding.internal.migration.tables.SnapshotTable;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+import io.troupe.sharding.internal.proto.export.StagedId;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
 
-/** Stages what other plugins hold. It lists the ids, reads each id, and finds the tags and the order. */
+/**
+ * Stages what other plugins hold. It lists the ids, reads each id, and finds the tags and the
+ * order.
+ */
 public final class PluginSource {
   private final CopySource source;
   private final SourceIndex index;
@@ -44,8 +47,15 @@ public final class PluginSource {
   private final List<String> warnings = new ArrayList<>();
 
   public PluginSource(
-      CopySource source, SourceIndex index, Collations collations, EntityReads reads, StoreRecords store,
-      Staging staging, Refusals refusals, Job job, CopyNotes notes) {
+      CopySource source,
+      SourceIndex index,
+      Collations collations,
+      EntityReads reads,
+      StoreRecords store,
+      Staging staging,
+      Refusals refusals,
+      Job job,
+      CopyNotes notes) {
     this.source = source;
     this.index = index;
     this.reads = reads;
@@ -73,11 +83,14 @@ public final class PluginSource {
       boolean listsSnapshots = changed.isPresent() || listAll(listing, marks);
       spellings.checkTypes();
       Counter done = new Counter(job::report, "reading ids", 0);
-      listing.ids().drain(found -> {
-        StagedId wanted = whatToRead(found, listsSnapshots);
-        tasks.add(List.of(), 0, () -> refusals.unlessRefused(wanted.getId(), () -> read(wanted)));
-        done.count();
-      });
+      listing
+          .ids()
+          .drain(found -> {
+            StagedId wanted = whatToRead(found, listsSnapshots);
+            tasks.add(
+                List.of(), 0, () -> refusals.unlessRefused(wanted.getId(), () -> read(wanted)));
+            done.count();
+          });
       tasks.awaitAll();
     } catch (IOException e) {
       throw staging.spool().noRoom(e);
@@ -99,15 +112,24 @@ public final class PluginSource {
   private void scan() {
     Counter done = new Counter(job::report, "reading tags", 0);
     boolean[] hasOrderings = {false};
-    index.scan(0, (id, number, tag, offset) -> {
-      done.count();
-      notePlace(id, number, tag, offset);
-      hasOrderings[0] |= offset instanceof Sequence;
-      long order = offset instanceof Sequence it ? it.value() : TimeOffsets.ticksOf(offset);
-      if (reads.tables().events().isEmpty() && !refusals.has(id) && types.includes(id)) {
-        staging.ids().add(StagedId.newBuilder().setId(id).addRowNumbers(number).addRowOrders(Math.max(0, order)).addRowTags(tag));
-      }
-    });
+    index.scan(
+        0,
+        (id, number, tag, offset) -> {
+          done.count();
+          notePlace(id, number, tag, offset);
+          hasOrderings[0] |= offset instanceof Sequence;
+          long order = offset instanceof Sequence it ? it.value() : TimeOffsets.ticksOf(offset);
+          if (reads.tables().events().isEmpty() && !refusals.has(id) && types.includes(id)) {
+            staging
+                .ids()
+                .add(
+                    StagedId.newBuilder()
+                        .setId(id)
+                        .addRowNumbers(number)
+                        .addRowOrders(Math.max(0, order))
+                        .addRowTags(tag));
+          }
+        });
     if (!hasOrderings[0]) {
       staging.orderByTime();
     }
@@ -119,8 +141,15 @@ public final class PluginSource {
   }
 
   private static void list(ChangedIds changed, Listing.Marks marks) {
-    changed.histories().forEach((id, from) ->
-        marks.add(id, it -> it.setHasSnapshotInSource(true).setHasEventsInDestination(true).setReadFrom(from)));
+    changed
+        .histories()
+        .forEach((id, from) ->
+            marks.add(
+                id,
+                it ->
+                    it.setHasSnapshotInSource(true)
+                        .setHasEventsInDestination(true)
+                        .setReadFrom(from)));
     changed.states().forEach(id -> marks.add(id, it -> it.setHasStateInSource(true)));
   }
 
@@ -133,11 +162,14 @@ public final class PluginSource {
     CleanedTypes cleaned = new CleanedTypes(index.knowsTags() && notes.movesTypeByType());
     boolean hasStates = listStates(listing, marks, cleaned);
     // A scan would mix the rows of ids that the table takes for one.
-    if (collations.eventIds().isPresent() || !reads.tables().scanEvents(types, job, this::notePlace, listing::add)) {
-      index.listEvents((id, highest) -> marks.add(id, it -> it.setHasEventsInSource(true).setListedHighest(highest)));
+    if (collations.eventIds().isPresent()
+        || !reads.tables().scanEvents(types, job, this::notePlace, listing::add)) {
+      index.listEvents((id, highest) ->
+          marks.add(id, it -> it.setHasEventsInSource(true).setListedHighest(highest)));
     }
     boolean listsSnapshots =
-        (reads.tables().events().isPresent() && reads.tables().scanSnapshots(types, job, listing::add))
+        (reads.tables().events().isPresent()
+                && reads.tables().scanSnapshots(types, job, listing::add))
             || index.listSnapshots(id -> marks.add(id, it -> it.setHasSnapshotInSource(true)));
     types.requireAllMet();
     if (listing.offered() == 0) { // it may be the wrong database, so it deletes nothing
@@ -172,7 +204,8 @@ public final class PluginSource {
       shared.add(id, tag);
       spelled.add(tag, types.includes(id));
       cleaned.noteInSource(id);
-      marks.add(id, it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp));
+      marks.add(
+          id, it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp));
     });
     warnings.addAll(shared.requireNone());
     warnings.addAll(spelled.requireOneOfEach());
@@ -205,7 +238,10 @@ public final class PluginSource {
   /** A mirror compares from the first number that may have changed, a copy only the last event. */
   private void read(StagedId wanted) {
     boolean isWhole = store.isMirror() && wanted.getReadFrom() <= 1;
-    long stored = wanted.getIsJournalRead() && !wanted.getIsNew() && !isWhole ? store.describe(wanted.getId()).getNewest() : 0;
+    long stored =
+        wanted.getIsJournalRead() && !wanted.getIsNew() && !isWhole
+            ? store.describe(wanted.getId()).getNewest()
+            : 0;
     long from = store.isMirror() ? Math.min(wanted.getReadFrom(), stored + 1) : stored;
     StagedId.Builder staged = reads.read(wanted, from, this::notePlace);
     spellings.check(staged, store.isMirror());

@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import com.typesafe.config.Config;
 import io.troupe.sharding.internal.base.pekko.JournalClient;
 import io.troupe.sharding.internal.base.pekko.StartedReadJournals;
@@ -10,6 +8,7 @@ import io.troupe.sharding.internal.migration.copy.core.PluginCalls;
 import io.troupe.sharding.internal.migration.source.BlockingStreams;
 import io.troupe.sharding.internal.migration.source.KnownJournal;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;

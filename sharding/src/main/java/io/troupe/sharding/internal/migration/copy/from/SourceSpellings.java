@@ -1,24 +1,18 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.tables.Collation;
 import io.troupe.sharding.internal.migration.tables.Collations;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.export.StagedId;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
 /**
  * Refuses the ids that a source takes for one entity, and Troupe for several. An id is copied only
@@ -34,8 +28,6 @@ final class SourceSpellings {
 
   /** One id of each type that is not chosen. */
   private final Map<String, String> ofOtherTypes = new HashMap<>();
-
-
 
   SourceSpellings(CopySource source, Collations collations, TypeFilter types, Refusals refusals) {
     this.source = source;
@@ -68,10 +60,6 @@ final class SourceSpellings {
     return collation.areSame(one + "|", other + "|");
   }
 
-
-
-
-
   /**
    * Checks an id after it was read, so that no row that was read escapes. Thread-safe.
    *
@@ -90,7 +78,8 @@ final class SourceSpellings {
     if (!isOnly(id, ofHistory, mayBeGone)) {
       read.clearHistory().clearEvents().clearSnapshots().clearReadFrom();
     }
-    if (read.getIsStateStoreRead() && !isOnly(id, spellingsIn(collations.stateIds(), id), mayBeGone)) {
+    if (read.getIsStateStoreRead()
+        && !isOnly(id, spellingsIn(collations.stateIds(), id), mayBeGone)) {
       read.clearOthers();
     }
   }
@@ -127,5 +116,4 @@ final class SourceSpellings {
   private void refuse(String id, String why) {
     refusals.add(id, Printable.of(why));
   }
-
 }

@@ -1,28 +1,27 @@
 package io.troupe.sharding.internal.migration.copy.from;
 
-import java.util.ArrayDeque;
-import java.util.function.Consumer;
 import io.troupe.sharding.internal.migration.copy.core.Counter;
-import java.util.Deque;
 import io.troupe.sharding.internal.migration.copy.core.EventPages;
-import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
 import io.troupe.sharding.internal.migration.tables.EventTable;
+import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
+import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.internal.migration.tables.IdTable;
-import io.troupe.sharding.internal.node.job.Job;
-import java.util.List;
-import io.troupe.sharding.internal.node.plugins.journal.Names;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.migration.tables.SnapshotTable;
-import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.migration.tables.StateTable;
 import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.migration.tables.TablesOfKind;
-import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
-
-import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
-import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+import io.troupe.sharding.internal.node.plugins.journal.Names;
+import io.troupe.sharding.internal.proto.export.StagedId;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stages the stored bytes of those plugins whose tables can be read. A scan refuses no id: it
@@ -35,7 +34,11 @@ record TableReads(
     Optional<TablesOfKind<StateTable>> states,
     Fragments fragments) {
   TableReads(Tables tables, Fragments fragments) {
-    this(tables.events(Tables.Use.READING), tables.snapshots(Tables.Use.READING), tables.states(Tables.Use.READING), fragments);
+    this(
+        tables.events(Tables.Use.READING),
+        tables.snapshots(Tables.Use.READING),
+        tables.states(Tables.Use.READING),
+        fragments);
   }
 
   private static <T extends IdTable> Optional<T> single(Optional<TablesOfKind<T>> tables) {
@@ -43,49 +46,69 @@ record TableReads(
   }
 
   /** Passes on each id with its history, or returns false. */
-  boolean scanEvents(TypeFilter types, Job job, PlaceListener places, Consumer<StagedId.Builder> each) {
-    single(events).ifPresent(table -> {
-      Counter done = new Counter(job::report, "reading events", 0);
-      Consumer<Rows> end =
-          rows -> each.accept(
-              unlessUnfit(rows.id, it -> rows.addTo(it, new Bounds(rows.pages.first(), rows.pages.last(), rows.highest)))
-                  .setHasEventsInSource(true));
-      Deque<Rows> open = new ArrayDeque<>();
-      table.readAll(types.beginnings(), (id, event, isDeleted) -> {
-        done.count();
-        if (!open.isEmpty() && !open.element().id.equals(id)) {
-          end.accept(open.remove());
-        }
-        if (open.isEmpty() && types.includes(id)) {
-          open.add(new Rows(id, fragments, it -> table.place(id, it, places)));
-        }
-        open.forEach(rows -> rows.add(event, isDeleted));
-      });
-      open.forEach(end);
-    });
+  boolean scanEvents(
+      TypeFilter types, Job job, PlaceListener places, Consumer<StagedId.Builder> each) {
+    single(events)
+        .ifPresent(table -> {
+          Counter done = new Counter(job::report, "reading events", 0);
+          Consumer<Rows> end =
+              rows ->
+                  each.accept(
+                      unlessUnfit(
+                              rows.id,
+                              it ->
+                                  rows.addTo(
+                                      it,
+                                      new Bounds(
+                                          rows.pages.first(), rows.pages.last(), rows.highest)))
+                          .setHasEventsInSource(true));
+          Deque<Rows> open = new ArrayDeque<>();
+          table.readAll(
+              types.beginnings(),
+              (id, event, isDeleted) -> {
+                done.count();
+                if (!open.isEmpty() && !open.element().id.equals(id)) {
+                  end.accept(open.remove());
+                }
+                if (open.isEmpty() && types.includes(id)) {
+                  open.add(new Rows(id, fragments, it -> table.place(id, it, places)));
+                }
+                open.forEach(rows -> rows.add(event, isDeleted));
+              });
+          open.forEach(end);
+        });
     return single(events).isPresent();
   }
 
   /** Passes on each id with its newest snapshot, or returns false. Call it after the events. */
   boolean scanSnapshots(TypeFilter types, Job job, Consumer<StagedId.Builder> each) {
-    single(snapshots).ifPresent(table -> {
-      Counter done = new Counter(job::report, "reading snapshots", 0);
-      table.readNewest(types.beginnings(), (id, snapshot) -> {
-        done.count();
-        each.accept(unlessUnfit(id, it -> fragments.addSnapshot(it, snapshot)).setHasSnapshotInSource(true));
-      });
-    });
+    single(snapshots)
+        .ifPresent(table -> {
+          Counter done = new Counter(job::report, "reading snapshots", 0);
+          table.readNewest(
+              types.beginnings(),
+              (id, snapshot) -> {
+                done.count();
+                each.accept(
+                    unlessUnfit(id, it -> fragments.addSnapshot(it, snapshot))
+                        .setHasSnapshotInSource(true));
+              });
+        });
     return single(snapshots).isPresent();
   }
 
   void scanStates(TypeFilter types, Job job, Consumer<StagedId.Builder> each) {
-    single(states).ifPresent(table -> {
-      Counter done = new Counter(job::report, "reading states", 0);
-      table.readAll(types.beginnings(), (id, state) -> {
-        done.count();
-        each.accept(unlessUnfit(id, it -> fragments.addState(it, state)).setHasStateInSource(true));
-      });
-    });
+    single(states)
+        .ifPresent(table -> {
+          Counter done = new Counter(job::report, "reading states", 0);
+          table.readAll(
+              types.beginnings(),
+              (id, state) -> {
+                done.count();
+                each.accept(
+                    unlessUnfit(id, it -> fragments.addState(it, state)).setHasStateInSource(true));
+              });
+        });
   }
 
   private static StagedId.Builder unlessUnfit(String id, Consumer<StagedId.Builder> fill) {
@@ -103,7 +126,9 @@ record TableReads(
     String id = staged.getId();
     EventTable table = events.orElseThrow().reading(id);
     Rows rows = new Rows(id, fragments, it -> table.place(id, it, places));
-    rows.addTo(staged, table.read(id, from, Long.MAX_VALUE, (_, event, isDeleted) -> rows.add(event, isDeleted)));
+    rows.addTo(
+        staged,
+        table.read(id, from, Long.MAX_VALUE, (_, event, isDeleted) -> rows.add(event, isDeleted)));
   }
 
   /** The rows of one id. A deleted row among others is a gap, as it is in a recovery. */

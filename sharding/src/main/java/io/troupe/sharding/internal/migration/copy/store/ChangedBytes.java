@@ -1,12 +1,12 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
-import java.util.function.BiPredicate;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
+import io.troupe.sharding.internal.migration.export.JsonLine;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.Iterator;
-import io.troupe.sharding.internal.migration.export.JsonLine;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /**
  * Compares the events of an id here and in a source. A copy replaces no event, so it can only warn
@@ -21,9 +21,13 @@ final class ChangedBytes {
     this.store = store;
   }
 
-  /** Returns whether both sides have the same numbers after one and up to another, and events that fit. */
+  /**
+   * Returns whether both sides have the same numbers after one and up to another, and events that
+   * fit.
+   */
   boolean match(Entity entity, long after, long upTo, BiPredicate<Event, Event> fit) {
-    Iterator<EventRecord> theirs = entity.events(after).takeWhile(it -> Entity.numberOf(it) <= upTo).iterator();
+    Iterator<EventRecord> theirs =
+        entity.events(after).takeWhile(it -> Entity.numberOf(it) <= upTo).iterator();
     for (long read = after; read < upTo; ) {
       List<EventRecord> page = store.events(entity.id(), read + 1, upTo);
       for (EventRecord ours : page) {

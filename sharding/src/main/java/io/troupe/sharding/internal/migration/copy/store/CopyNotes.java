@@ -1,16 +1,12 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
-import io.troupe.sharding.internal.migration.tables.OffsetTable;
-import org.apache.pekko.persistence.query.Sequence;
-import io.troupe.sharding.internal.migration.tables.SliceOffsetTable;
-import io.troupe.sharding.internal.proto.store.Slices;
-
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.base.OwnStates;
 import io.troupe.sharding.internal.migration.copy.core.SharedTags;
 import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
-import io.troupe.sharding.internal.migration.export.JsonLine;
+import io.troupe.sharding.internal.migration.tables.OffsetTable;
+import io.troupe.sharding.internal.migration.tables.SliceOffsetTable;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.copy.CopiedChoice;
@@ -22,6 +18,7 @@ import io.troupe.sharding.internal.proto.copy.TagEnds;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Slices;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,21 +28,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.persistence.query.TimestampOffset;
 
 /**
- * The store's notes of the copies from or to one journal: where each of its tags ends. See {@link CopiedOffsets}. Not thread-safe.
+ * The store's notes of the copies from or to one journal: where each of its tags ends. See {@link
+ * CopiedOffsets}. Not thread-safe.
  */
 public final class CopyNotes {
   public static final int MAX_TAGS = 10_000;
-
 
   private final StoreRecords store;
   private final String journal;
   private final StateRecord stored;
   private final CopiedJournal before;
   private final TypeFilter types;
-
 
   private final SharedTags shared;
   private final SliceEnds slices = new SliceEnds();
@@ -71,13 +68,7 @@ public final class CopyNotes {
             .anyMatch(notes -> notes.getChoicesCount() > 0);
   }
 
-
-
-
-
-  /**
-   * Notes an event of any type. Events whose offsets are no numbers must come in their order.
-   */
+  /** Notes an event of any type. Events whose offsets are no numbers must come in their order. */
   public void noteEvent(String id, long number, String tag, Offset offset) {
     shared.add(id, tag);
     if (!types.includes(id) || types.isSplit(tag)) {
@@ -87,33 +78,49 @@ public final class CopyNotes {
     } else if (ends.size() == MAX_TAGS && !ends.containsKey(tag)) {
       hasTooManyTags = true;
     } else if (!tag.isEmpty()) {
-      ends.merge(tag, offset, (old, next) -> old instanceof Sequence a && next instanceof Sequence b && a.value() > b.value() ? old : next);
+      ends.merge(
+          tag,
+          offset,
+          (old, next) ->
+              old instanceof Sequence a && next instanceof Sequence b && a.value() > b.value()
+                  ? old
+                  : next);
     }
   }
 
-
-
-  /** Refuses a copy if another type has a tag of the chosen types, there or here. Returns warnings. */
+  /**
+   * Refuses a copy if another type has a tag of the chosen types, there or here. Returns warnings.
+   */
   public List<String> requireNoSharedTag() {
     for (String tag : types.isAll() ? Set.<String>of() : ends.keySet()) {
       long checkedTo = before.getTagsOrDefault(tag, CopiedTag.getDefaultInstance()).getHere();
-      store.anyEvent(StoreRecords.tagged(tag), checkedTo, Long.MAX_VALUE, event -> {
-        shared.add(event.getPersistenceId(), tag);
-        return false;
-      });
+      store.anyEvent(
+          StoreRecords.tagged(tag),
+          checkedTo,
+          Long.MAX_VALUE,
+          event -> {
+            shared.add(event.getPersistenceId(), tag);
+            return false;
+          });
     }
     return shared.requireNone();
   }
 
-  /** Notes the events that projections by slices have not handled, although they have later ones. */
+  /**
+   * Notes the events that projections by slices have not handled, although they have later ones.
+   */
   public void noteSkipped(SliceOffsetTable offsets) {
     for (OffsetTable.Worker worker : offsets.workers()) {
       for (Slices feed : SliceOffsetTable.feedsOf(worker, offsets.typesOf(worker.projection()))) {
-        offsets.listUnhandled(worker.projection(), feed, MAX_TAGS, (id, isSkipped, reached) -> {
-          if (isSkipped && types.includes(id)) {
-            slices.addSkipped(worker.projection(), id, reached);
-          }
-        });
+        offsets.listUnhandled(
+            worker.projection(),
+            feed,
+            MAX_TAGS,
+            (id, isSkipped, reached) -> {
+              if (isSkipped && types.includes(id)) {
+                slices.addSkipped(worker.projection(), id, reached);
+              }
+            });
       }
     }
   }
@@ -122,7 +129,6 @@ public final class CopyNotes {
   public Set<String> earlierTags() {
     return startsOver ? Set.of() : before.getTagsMap().keySet();
   }
-
 
   /** Has {@link #save} drop what earlier copies have noted. */
   public void startOver() {
@@ -137,11 +143,18 @@ public final class CopyNotes {
   public long endAllNow(Map<String, Long> reached, NodeRun run) {
     long here = store.passAll();
     CopiedJournal.Builder now = before.toBuilder();
-    before.getTagsMap().forEach((tag, end) -> {
-      OtherOffset there = reached.containsKey(tag) ? CopiedOffsets.encode(Offset.sequence(reached.get(tag))) : end.getThere();
-      now.putTags(tag, CopiedTag.newBuilder().setThere(there).setHere(here).build());
-    });
-    before.getSlicesMap().forEach((type, end) -> now.putSlices(type, end.toBuilder().setHere(here).build()));
+    before
+        .getTagsMap()
+        .forEach((tag, end) -> {
+          OtherOffset there =
+              reached.containsKey(tag)
+                  ? CopiedOffsets.encode(Offset.sequence(reached.get(tag)))
+                  : end.getThere();
+          now.putTags(tag, CopiedTag.newBuilder().setThere(there).setHere(here).build());
+        });
+    before
+        .getSlicesMap()
+        .forEach((type, end) -> now.putSlices(type, end.toBuilder().setHere(here).build()));
     write(now.build(), run);
     return here;
   }
@@ -193,7 +206,6 @@ public final class CopyNotes {
             .collect(Collectors.toMap(Map.Entry::getKey, tag -> tag.getValue().getThere()));
   }
 
-
   /**
    * A copy that brings nothing new leaves the offset here as it is, because entities may have
    * written after it. An end that has not moved may still have got events, of an id that was
@@ -221,7 +233,8 @@ public final class CopyNotes {
     if (now.equals(before)) {
       return;
     }
-    CopiedJournals all = CopiedOffsets.journalsIn(stored).toBuilder().putJournals(journal, now).build();
+    CopiedJournals all =
+        CopiedOffsets.journalsIn(stored).toBuilder().putJournals(journal, now).build();
     ChangeState.Builder change =
         ChangeState.newBuilder()
             .setPersistenceId(CopiedOffsets.ID)

@@ -1,32 +1,28 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
-import io.troupe.mover.Histories.Written;
-
-import io.troupe.sharding.internal.proto.store.CopiedEvents;
-import io.troupe.sharding.internal.proto.store.Erase;
-import io.troupe.sharding.internal.migration.copy.core.ErasedIdException;
-import io.troupe.sharding.internal.node.job.Job;
-import io.troupe.sharding.internal.node.job.Refusal;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-import java.util.Set;
-
 import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.EntityStops;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.migration.copy.core.Destination;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
+import io.troupe.sharding.internal.migration.copy.core.ErasedIdException;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.Job;
+import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.CopiedEvents;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
 import io.troupe.sharding.internal.proto.store.Done;
+import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.ListedMend;
@@ -37,6 +33,7 @@ import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
@@ -47,8 +44,8 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
  * live queries and backups.
  *
  * <p>It deletes or replaces only with evidence that nothing of this store's own is lost: either the
- * source has the last event that the id has here, or all events here came from that source.
- * A {@linkplain StoreRecords#isMirror mirror} has nothing of its own.
+ * source has the last event that the id has here, or all events here came from that source. A
+ * {@linkplain StoreRecords#isMirror mirror} has nothing of its own.
  */
 public final class StoreDestination implements Destination {
   private final NodeRun run;
@@ -78,8 +75,14 @@ public final class StoreDestination implements Destination {
     this.erased = erased;
     this.run = run;
     EntityStops stops = BackupModule.stopsOf(Adapter.toTyped(system));
-    this.store = records.isMirror() ? records :
-        new StoreRecords(records.shards(), records.leavesOutErased(), ids -> Blocking.await(stops.stop(ids)), 0);
+    this.store =
+        records.isMirror()
+            ? records
+            : new StoreRecords(
+                records.shards(),
+                records.leavesOutErased(),
+                ids -> Blocking.await(stops.stop(ids)),
+                0);
     this.objects = new StoredObjects(system);
     this.states = new StoreStates(store, objects, stateStore);
     this.remembered = new RememberedEntities(store, objects);
@@ -113,11 +116,15 @@ public final class StoreDestination implements Destination {
         staged.hasHistory() || staged.getSnapshotsCount() > 0 || staged.getIsJournalRead();
     Done here =
         asks && !staged.getIsNew() ? store.describe(entity.id()) : Done.getDefaultInstance();
-    if (entity.history().getSkippedTo() > 0 && !store.shards().of(entity.id()).supports(Feature.MIGRATION_FENCE)) {
-      throw new RefusedIdException(Job.reasonOf(Refusal.belowLevel8("its number beyond its last event")));
+    if (entity.history().getSkippedTo() > 0
+        && !store.shards().of(entity.id()).supports(Feature.MIGRATION_FENCE)) {
+      throw new RefusedIdException(
+          Job.reasonOf(Refusal.belowLevel8("its number beyond its last event")));
     } else if (store.isMirror()) {
       remembered.noteBefore(entity);
-      return staged.getIsJournalRead() && !isPrefixOf(entity, here) ? remove(entity) : stored(entity, here);
+      return staged.getIsJournalRead() && !isPrefixOf(entity, here)
+          ? remove(entity)
+          : stored(entity, here);
     } else if (staged.getIsJournalRead()
         && !staged.getIsSnapshotStoreRead()
         && entity.history().getDeletedTo() > here.getNewest()) {
@@ -127,7 +134,8 @@ public final class StoreDestination implements Destination {
       checkEvents(entity, here);
       requireKeepsMend(entity, here);
       long after = Math.max(firstStaged(entity) - 1, here.getDeletedTo());
-      if (comparesBytes && !changed.match(entity, after, here.getNewest(), ChangedBytes::haveSameBytes)) {
+      if (comparesBytes
+          && !changed.match(entity, after, here.getNewest(), ChangedBytes::haveSameBytes)) {
         changed.note(entity.id());
       }
     } else if (here.getNewest() > 0) {
@@ -163,12 +171,15 @@ public final class StoreDestination implements Destination {
     return ours.getManifest().equals(theirs.getManifest())
         && Set.copyOf(ours.getTagsList()).equals(Set.copyOf(theirs.getTagsList()))
         && (comparesBytes
-            ? ChangedBytes.haveSameBytes(ours, theirs) && ours.getTimestamp() == theirs.getTimestamp()
+            ? ChangedBytes.haveSameBytes(ours, theirs)
+                && ours.getTimestamp() == theirs.getTimestamp()
             : objects.areSameSerialized(ours.getEvent(), theirs.getEvent())
                 && objects.areSameSerialized(ours.getMetadata(), theirs.getMetadata()));
   }
 
-  /** Removes a history. If only a part of the new one is staged, the id is left to the next round. */
+  /**
+   * Removes a history. If only a part of the new one is staged, the id is left to the next round.
+   */
   private long remove(Entity entity) {
     Erase.Builder erase = Erase.newBuilder().setPersistenceId(entity.id()).setIsOfCopy(true);
     store.change(entity.id(), Command.newBuilder().setErase(erase));
@@ -309,10 +320,13 @@ public final class StoreDestination implements Destination {
     History history = entity.history();
     StagedId.Builder staged = entity.staged();
     CopiedEvents.Builder end = StoreAppender.begin(id, history.getHighest(), history);
-    if (staged.hasHistory() && staged.getStored() <= history.getHighest() && staged.getStoredSkippedTo() != history.getSkippedTo()) {
+    if (staged.hasHistory()
+        && staged.getStored() <= history.getHighest()
+        && staged.getStoredSkippedTo() != history.getSkippedTo()) {
       end.setSkippedTo(history.getSkippedTo());
     }
-    if (end.hasSkippedTo() || (end.getFollowsDeleted() && staged.getStored() < history.getHighest())) {
+    if (end.hasSkippedTo()
+        || (end.getFollowsDeleted() && staged.getStored() < history.getHighest())) {
       StoreAppender.write(store, source, end.build());
     }
     remembered.write(entity);
@@ -337,7 +351,8 @@ public final class StoreDestination implements Destination {
 
   private void deleteEvents(String id, long to) {
     if (store.describe(id).getDeletedTo() < to) {
-      boolean keeps = !store.isMirror() && store.shards().of(id).supports(Feature.RETENTION_FOR_PROJECTIONS);
+      boolean keeps =
+          !store.isMirror() && store.shards().of(id).supports(Feature.RETENTION_FOR_PROJECTIONS);
       DeleteEvents.Builder delete =
           DeleteEvents.newBuilder().setPersistenceId(id).setTo(to).setKeepsForProjections(keeps);
       store.change(id, Command.newBuilder().setDeleteEvents(delete));
@@ -348,7 +363,8 @@ public final class StoreDestination implements Destination {
   private void replaceSnapshots(Entity entity, Written written) {
     String id = entity.id();
     Optional<Snapshot> theirs = entity.snapshots().findFirst();
-    if (theirs.isEmpty() && (store.isMirror() ? entity.staged().getIsNew() : entity.staged().getStored() == 0)) {
+    if (theirs.isEmpty()
+        && (store.isMirror() ? entity.staged().getIsNew() : entity.staged().getStored() == 0)) {
       return;
     }
     Optional<Snapshot> ours = store.snapshotFrom(id, 0);

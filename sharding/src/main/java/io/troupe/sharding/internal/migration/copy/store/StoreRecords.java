@@ -1,8 +1,5 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
-import java.util.function.Predicate;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Stages;
@@ -10,6 +7,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.base.OwnStates;
 import io.troupe.sharding.internal.migration.copy.core.ErasedIdException;
 import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -39,6 +37,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.Parser;
@@ -50,7 +49,8 @@ import troupe.shaded.protobuf.Parser;
  * @param onChanged takes the ids that an entity would now recover with another state
  * @param worker unless 0, the number of the seal with which a migration's worker has begun (I93)
  */
-public record StoreRecords(Shards shards, boolean leavesOutErased, Consumer<List<String>> onChanged, long worker) {
+public record StoreRecords(
+    Shards shards, boolean leavesOutErased, Consumer<List<String>> onChanged, long worker) {
   public StoreRecords(Shards shards, boolean leavesOutErased) {
     this(shards, leavesOutErased, _ -> {}, 0);
   }
@@ -59,7 +59,9 @@ public record StoreRecords(Shards shards, boolean leavesOutErased, Consumer<List
     this(shards, /* leavesOutErased= */ false);
   }
 
-  /** Returns whether the store is closed, and only mirrors a database, which may replace anything. */
+  /**
+   * Returns whether the store is closed, and only mirrors a database, which may replace anything.
+   */
   public boolean isMirror() {
     return worker != 0;
   }
@@ -121,12 +123,12 @@ public record StoreRecords(Shards shards, boolean leavesOutErased, Consumer<List
 
   /** Lists the ids that have or had events. */
   public void listEvents(Consumer<String> each) {
-eventIds().forEach(each);
+    eventIds().forEach(each);
   }
 
   /** Lists the ids of the states that are not deleted. */
   public void listStates(Consumer<String> each) {
-stateIds().forEach(each);
+    stateIds().forEach(each);
   }
 
   /** Returns whether either list has an id. */
@@ -135,17 +137,17 @@ stateIds().forEach(each);
   }
 
   private Stream<String> eventIds() {
-    return list(last -> Query.newBuilder().setIds(ReadIds.newBuilder().setAfter(last.getNumber()))).map(Item::getPersistenceId);
-  }
-
-  private Stream<String> stateIds() {
-    return list(last -> Query.newBuilder().setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')))
-        .filter(item -> item.getNumber() > 0 && !OwnStates.include(item.getPersistenceId()))
+    return list(last -> Query.newBuilder().setIds(ReadIds.newBuilder().setAfter(last.getNumber())))
         .map(Item::getPersistenceId);
   }
 
-
-
+  private Stream<String> stateIds() {
+    return list(last ->
+            Query.newBuilder()
+                .setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')))
+        .filter(item -> item.getNumber() > 0 && !OwnStates.include(item.getPersistenceId()))
+        .map(Item::getPersistenceId);
+  }
 
   /** Reads one shard after the other, a page at a time. */
   private Stream<Item> list(Function<Item, Query.Builder> after) {
@@ -178,18 +180,21 @@ stateIds().forEach(each);
     return all.get(passed.indexOf(Collections.max(passed)));
   }
 
-
-
   /**
    * Returns whether an event of a tag or of slices fits a condition, which may get any number of
    * events. The first offset is exclusive, and the second inclusive.
    */
   public boolean anyEvent(ReadByOffset feed, long after, long to, Predicate<Item> fits) {
-    LongFunction<Query.Builder> from = offset -> Query.newBuilder().setByOffset(feed.toBuilder().setAfter(offset).setTo(to));
+    LongFunction<Query.Builder> from =
+        offset -> Query.newBuilder().setByOffset(feed.toBuilder().setAfter(offset).setTo(to));
     List<Shard> all = shards.all();
-    List<Page> first = Blocking.await(Stages.all(all.stream().map(shard -> shard.read(from.apply(after).build()))));
+    List<Page> first =
+        Blocking.await(
+            Stages.all(all.stream().map(shard -> shard.read(from.apply(after).build()))));
     for (int shard = 0; shard < all.size(); shard++) {
-      for (Page page = first.get(shard); ; page = read(all.get(shard), from.apply(page.getCompleteTo()))) {
+      for (Page page = first.get(shard);
+          ;
+          page = read(all.get(shard), from.apply(page.getCompleteTo()))) {
         if (page.getItemsList().stream().anyMatch(fits)) {
           return true;
         } else if (page.getIsEnd()) {
@@ -228,8 +233,10 @@ stateIds().forEach(each);
   /** Sends a command to the shard of an id. It may name further ids of that shard. */
   public Reply tryWrite(String id, Command.Builder command) {
     Shard shard = shards.of(id);
-    command.setWorker(worker).setUnlessErased(
-        leavesOutErased && !OwnStates.include(id) && shard.supports(Feature.UNLESS_ERASED));
+    command
+        .setWorker(worker)
+        .setUnlessErased(
+            leavesOutErased && !OwnStates.include(id) && shard.supports(Feature.UNLESS_ERASED));
     return Blocking.await(shard.write(command.build()));
   }
 

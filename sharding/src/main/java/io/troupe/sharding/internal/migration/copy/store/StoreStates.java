@@ -1,9 +1,8 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.StateRecord;

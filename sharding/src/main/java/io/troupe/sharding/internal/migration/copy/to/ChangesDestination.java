@@ -1,23 +1,18 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.mover.Histories.Written;
-
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.migration.copy.core.Destination;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.migration.copy.core.Staging;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.DeletedSnapshots;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Other plugins that have the store as it was at an earlier cut, as the destination of the changes
@@ -25,11 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ChangesDestination implements Destination {
 
-
   private final PluginDestination plugins;
   private final StoreRecords store;
   private final long cutoverMillis;
-
 
   /**
    * @param cutoverMillis since when the plugins get their snapshots from the store
@@ -93,11 +86,11 @@ public final class ChangesDestination implements Destination {
       throw new RefusedIdException("the database lacks its events up to number " + before);
     } else if (stored > Math.max(before, history.getDeletedTo())
         && entity.event(stored).filter(event -> journal.has(entity.id(), event)).isEmpty()) {
-      throw new RefusedIdException("another writer has stored its event " + stored + " in the database");
+      throw new RefusedIdException(
+          "another writer has stored its event " + stored + " in the database");
     }
     return stored;
   }
-
 
   @Override
   public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
@@ -132,10 +125,4 @@ public final class ChangesDestination implements Destination {
       there.deleteBefore(entity.id(), entity.staged().getOldestSnapshot(), cutoverMillis);
     }
   }
-
-
-
-
-
-
 }

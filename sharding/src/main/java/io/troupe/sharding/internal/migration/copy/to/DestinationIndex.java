@@ -1,9 +1,5 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.migration.tables.DatabaseFailure;
-import io.troupe.sharding.internal.migration.tables.EventTable;
-import io.troupe.sharding.internal.migration.tables.Tables;
-
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.migration.copy.core.Counter;
@@ -14,6 +10,9 @@ import io.troupe.sharding.internal.migration.copy.store.CopyNotes;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.export.Scope;
 import io.troupe.sharding.internal.migration.source.SourceIndex;
+import io.troupe.sharding.internal.migration.tables.DatabaseFailure;
+import io.troupe.sharding.internal.migration.tables.EventTable;
+import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.export.StagedId;
@@ -21,14 +20,11 @@ import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.persistence.query.Offset;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +67,7 @@ public final class DestinationIndex {
   /** Lists the ids there, among which may be some that were erased here. */
   public void listInto(StagedIds ids) {
     try {
- SourceIndex index = SourceIndex.of(system, plugins, tables);
+      SourceIndex index = SourceIndex.of(system, plugins, tables);
       index.listEvents((id, highest) ->
           addIfChosen(ids, StagedId.newBuilder().setId(id).setHasEventsInDestination(true)));
       index.listStates((id, tag, timestamp) -> {
@@ -105,7 +101,6 @@ public final class DestinationIndex {
     return Stream.concat(ofEvents.requireNone().stream(), ofStates.requireNone().stream()).toList();
   }
 
-
   /** Notes the offsets from which projections go on there, and returns warnings. */
   public List<String> noteOffsets(StoreRecords store, NodeRun run, Job job) {
     if (plugins.journal().isEmpty()) {
@@ -121,7 +116,8 @@ public final class DestinationIndex {
   private List<String> scan(CopyNotes notes, Job job) {
     try {
       if (!scan(job, notes::noteEvent)) {
-        return List.of("no read journal of the destination has a query by tag, so projections get no offsets");
+        return List.of(
+            "no read journal of the destination has a query by tag, so projections get no offsets");
       }
     } catch (CancellationException stopping) {
       throw stopping;
@@ -132,12 +128,14 @@ public final class DestinationIndex {
     return List.of();
   }
 
-
   private boolean scan(Job job, EventTable.PlaceListener each) {
     Counter scanned = new Counter(job::report, "reading tags", 0);
-    return SourceIndex.of(system, plugins.withTags(tags), tables).scan(0, (id, number, tag, offset) -> {
-      scanned.count();
-      each.found(id, number, tag, offset);
-    });
+    return SourceIndex.of(system, plugins.withTags(tags), tables)
+        .scan(
+            0,
+            (id, number, tag, offset) -> {
+              scanned.count();
+              each.found(id, number, tag, offset);
+            });
   }
 }

@@ -1,13 +1,12 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.base.pekko.JournalClient;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.source.KnownJournal;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.ArrayList;

@@ -1,12 +1,11 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.base.pekko.SnapshotClient;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorSystem;

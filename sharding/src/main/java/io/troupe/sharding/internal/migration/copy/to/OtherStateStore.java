@@ -1,10 +1,9 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.node.job.Blocking;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorSystem;

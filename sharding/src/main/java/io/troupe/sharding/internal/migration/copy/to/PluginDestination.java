@@ -1,13 +1,5 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.mover.Histories.Written;
-
-import io.troupe.sharding.internal.migration.tables.EventTable;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-import io.troupe.sharding.internal.shard.machine.records.Snapshots;
-import io.troupe.sharding.internal.shard.machine.records.States;
-import io.troupe.sharding.internal.migration.tables.TablesOfKind;
-
 import static java.util.Objects.requireNonNull;
 
 import io.troupe.sharding.CopySource;
@@ -22,7 +14,10 @@ import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.migration.tables.Collation;
 import io.troupe.sharding.internal.migration.tables.Collations;
+import io.troupe.sharding.internal.migration.tables.EventTable;
 import io.troupe.sharding.internal.migration.tables.Tables;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
@@ -66,7 +61,8 @@ public final class PluginDestination implements Destination, AutoCloseable {
     if (plugins.journal().or(plugins::snapshotStore).or(plugins::stateStore).isEmpty()) {
       throw new IllegalArgumentException("name a journal, a snapshot store or a state store");
     }
-    OtherPlugins.check(system, plugins, (id, kind) -> tables.needsOnlySettings(id, kind, Tables.Use.WRITING));
+    OtherPlugins.check(
+        system, plugins, (id, kind) -> tables.needsOnlySettings(id, kind, Tables.Use.WRITING));
     StoredObjects objects = new StoredObjects(system);
     this.store = store;
     this.isOnlyWriter = isOnlyWriter;
@@ -86,18 +82,13 @@ public final class PluginDestination implements Destination, AutoCloseable {
     this.states =
         tables
             .states(Tables.Use.WRITING)
-            .<Targets.States>map(
-                table -> new TableStates(table, objects))
+            .<Targets.States>map(table -> new TableStates(table, objects))
             .or(() -> plugins.stateStore().map(id -> new OtherStateStore(system, id, objects)))
             .orElse(null);
   }
 
   private static Targets.Journal journalOf(
-      ActorSystem system,
-      String id,
-      Tables tables,
-      StoredObjects objects,
-      boolean isOnlyWriter) {
+      ActorSystem system, String id, Tables tables, StoredObjects objects, boolean isOnlyWriter) {
     Optional<TablesOfKind<EventTable>> table = tables.events(Tables.Use.WRITING);
     return table.isEmpty()
         ? new OtherJournal(system, id, objects, isOnlyWriter)
@@ -119,7 +110,6 @@ public final class PluginDestination implements Destination, AutoCloseable {
   Optional<Targets.States> states() {
     return Optional.ofNullable(states);
   }
-
 
   @Override
   public boolean takes(BackupRecord record) {
@@ -159,7 +149,8 @@ public final class PluginDestination implements Destination, AutoCloseable {
     StagedId.Builder staged = entity.staged();
     Optional<StateRecord> state = entity.state();
     boolean isOnlyThere =
-        (staged.getHasEventsInDestination() && !staged.hasHistory()) || (staged.getHasStateInDestination() && state.isEmpty());
+        (staged.getHasEventsInDestination() && !staged.hasHistory())
+            || (staged.getHasStateInDestination() && state.isEmpty());
     if (isOnlyThere && isOnlyWriter) {
       throw new RefusedIdException("the database has data of it, and the store has none");
     } else if (isOnlyThere && store.describe(entity.id()).getWasErased()) {
@@ -272,7 +263,8 @@ public final class PluginDestination implements Destination, AutoCloseable {
                       entity.snapshots().filter(it -> snapshots.save(entity.id(), it)).count()));
     }
     if (entity.staged().hasHistory()) {
-      if (entity.history().getSkippedTo() <= entity.newestSnapshot()) { // the snapshot keeps the number
+      if (entity.history().getSkippedTo()
+          <= entity.newestSnapshot()) { // the snapshot keeps the number
         entity.staged().getHistoryBuilder().clearSkippedTo();
       }
       call(

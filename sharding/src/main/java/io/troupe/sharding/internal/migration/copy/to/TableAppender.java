@@ -1,25 +1,23 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.migration.tables.EventTable;
-import java.util.HashMap;
-import java.util.Map;
-import io.troupe.sharding.internal.migration.tables.TablesOfKind;
-
 import io.troupe.sharding.internal.migration.copy.core.Destination;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
+import io.troupe.sharding.internal.migration.tables.EventTable;
 import io.troupe.sharding.internal.migration.tables.EventTable.NewEvent;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 
 /**
- * Writes the events of many ids to a table in one transaction. Events with a common tag must
- * be written one after the other, so with a commit for each the copy would fall behind a busy
- * store.
+ * Writes the events of many ids to a table in one transaction. Events with a common tag must be
+ * written one after the other, so with a commit for each the copy would fall behind a busy store.
  */
 final class TableAppender implements Destination.Appender {
   private static final int EVENTS_IN_WRITE = 500;
@@ -73,8 +71,13 @@ final class TableAppender implements Destination.Appender {
     Map<String, EventTable> ofIds = new HashMap<>();
     Map<EventTable, List<NewEvent>> byTable = new HashMap<>();
     for (NewEvent event : all) {
-      refusals.unlessRefused(event.id(), () ->
-          byTable.computeIfAbsent(ofIds.computeIfAbsent(event.id(), tables::writing), _ -> new ArrayList<>()).add(event));
+      refusals.unlessRefused(
+          event.id(),
+          () ->
+              byTable
+                  .computeIfAbsent(
+                      ofIds.computeIfAbsent(event.id(), tables::writing), _ -> new ArrayList<>())
+                  .add(event));
     }
     byTable.forEach((table, events) -> {
       try {

@@ -1,18 +1,18 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import java.util.ArrayList;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
+import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
+import io.troupe.sharding.internal.migration.tables.EventTable;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
+import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
-import io.troupe.sharding.internal.migration.tables.EventTable;
-import java.util.function.Function;
-import io.troupe.sharding.internal.proto.backup.History;
-import java.util.stream.IntStream;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.pekko.persistence.PersistentRepr;
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
-import io.troupe.sharding.internal.migration.tables.TablesOfKind;
 
 /**
  * The tables of journals, which get the stored bytes.
@@ -20,7 +20,10 @@ import io.troupe.sharding.internal.migration.tables.TablesOfKind;
  * @param adapters gives what a recovery from that journal makes of an event
  */
 record TableJournal(
-    TablesOfKind<EventTable> tables, StoredObjects objects, boolean comparesWriters, Function<PersistentRepr, List<Object>> adapters)
+    TablesOfKind<EventTable> tables,
+    StoredObjects objects,
+    boolean comparesWriters,
+    Function<PersistentRepr, List<Object>> adapters)
     implements Targets.Journal {
   /** A row that is marked as deleted may lie beyond the last event. */
   @Override
@@ -33,13 +36,21 @@ record TableJournal(
   public boolean has(String id, EventRecord record) {
     Event ours = record.getEvent();
     List<Event> found = new ArrayList<>();
-    tables.reading(id).read(id, ours.getSequenceNr(), ours.getSequenceNr(), (_, row, isDeleted) -> {
-      if (!isDeleted && (!comparesWriters || row.getWriter().equals(record.getWriter()))) {
-        found.add(row.getEvent());
-      }
-    });
+    tables
+        .reading(id)
+        .read(
+            id,
+            ours.getSequenceNr(),
+            ours.getSequenceNr(),
+            (_, row, isDeleted) -> {
+              if (!isDeleted && (!comparesWriters || row.getWriter().equals(record.getWriter()))) {
+                found.add(row.getEvent());
+              }
+            });
     return found.stream()
-        .anyMatch(theirs -> objects.areSameSerialized(ours.getEvent(), theirs.getEvent()) || recoverAlike(id, ours, theirs));
+        .anyMatch(theirs ->
+            objects.areSameSerialized(ours.getEvent(), theirs.getEvent())
+                || recoverAlike(id, ours, theirs));
   }
 
   /** {@code EventCopy} may have put an event through an adapter of the journal. */
@@ -47,7 +58,8 @@ record TableJournal(
     List<Object> one = recovered(id, ours);
     List<Object> other = recovered(id, theirs);
     return one.size() == other.size()
-        && IntStream.range(0, one.size()).allMatch(at -> objects.areSame(one.get(at), other.get(at)));
+        && IntStream.range(0, one.size())
+            .allMatch(at -> objects.areSame(one.get(at), other.get(at)));
   }
 
   private List<Object> recovered(String id, Event event) {
@@ -66,7 +78,9 @@ record TableJournal(
 
   @Override
   public void append(String id, List<EventRecord> events) {
-    tables.writing(id).append(events.stream().map(event -> new EventTable.NewEvent(id, event)).toList());
+    tables
+        .writing(id)
+        .append(events.stream().map(event -> new EventTable.NewEvent(id, event)).toList());
   }
 
   @Override

@@ -1,14 +1,14 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-import io.troupe.sharding.internal.migration.tables.TablesOfKind;
-
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.tables.SnapshotTable;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 
 /** The tables of snapshot stores, which get the stored bytes. */
-record TableSnapshots(TablesOfKind<SnapshotTable> tables, StoredObjects objects) implements Targets.Snapshots {
+record TableSnapshots(TablesOfKind<SnapshotTable> tables, StoredObjects objects)
+    implements Targets.Snapshots {
   @Override
   public long newestNumber(String id) {
     return tables.reading(id).newest(id, Long.MAX_VALUE).map(Snapshot::getSequenceNr).orElse(-1L);
@@ -17,7 +17,8 @@ record TableSnapshots(TablesOfKind<SnapshotTable> tables, StoredObjects objects)
   @Override
   public boolean save(String id, Snapshot snapshot) {
     boolean isNew =
-        tables.reading(id)
+        tables
+            .reading(id)
             .newest(id, snapshot.getSequenceNr())
             .filter(theirs -> hasSameBytes(theirs, snapshot) || isOriginal(theirs, snapshot))
             .isEmpty();

@@ -1,13 +1,14 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
+import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
+import io.troupe.sharding.internal.migration.tables.StateTable;
+import io.troupe.sharding.internal.migration.tables.TablesOfKind;
 import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.migration.tables.StateTable;
-import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
-import io.troupe.sharding.internal.migration.tables.TablesOfKind;
 
 /** The tables of durable state stores, which get the stored bytes. */
-record TableStates(TablesOfKind<StateTable> tables, StoredObjects objects) implements Targets.States {
+record TableStates(TablesOfKind<StateTable> tables, StoredObjects objects)
+    implements Targets.States {
   @Override
   public boolean has(String id) {
     return tables.reading(id).has(id);
@@ -40,6 +41,7 @@ record TableStates(TablesOfKind<StateTable> tables, StoredObjects objects) imple
         && objects.areSameSerialized(ours.getState(), theirs.getState())) {
       return false;
     }
-    throw new RefusedIdException(table.pluginId() + " has another state, at revision " + theirs.getRevision());
+    throw new RefusedIdException(
+        table.pluginId() + " has another state, at revision " + theirs.getRevision());
   }
 }

@@ -1,8 +1,7 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
-import io.troupe.sharding.internal.node.job.RefusedIdException;
-
 import io.troupe.sharding.internal.migration.copy.core.Entity;
+import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
@@ -68,7 +67,6 @@ final class Targets {
 
     /** Returns whether the store was changed. */
     boolean save(String id, StateRecord state);
-
   }
 
   static void requireHighest(History history, long stored) {

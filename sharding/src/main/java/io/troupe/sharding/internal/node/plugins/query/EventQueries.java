@@ -1,8 +1,5 @@
 package io.troupe.sharding.internal.node.plugins.query;
 
-import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.sharding.internal.proto.store.StateRecord;
-
 import io.troupe.persistence.plugin.Envelopes;
 import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.node.plugins.journal.EventCodec;
@@ -16,6 +13,8 @@ import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadIds;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.Topics;
 import java.time.Duration;
 import java.time.Instant;
@@ -136,12 +135,16 @@ public final class EventQueries {
 
   /** A rollback gives projections offsets of the database, which would repeat events here. */
   private CompletionStage<StateRecord> notesUnlessRolledBack(Shards all) {
-    return plugins.shards().migrationGate().newest(all).thenCompose(migration -> {
-      if (migration.getIsFinal() || migration.getPhase() == MigrationRecord.Phase.ROLLED_BACK) {
-        throw new IllegalStateException("the migration is rolled back: stop this node");
-      }
-      return CopiedOffsets.read(all);
-    });
+    return plugins
+        .shards()
+        .migrationGate()
+        .newest(all)
+        .thenCompose(migration -> {
+          if (migration.getIsFinal() || migration.getPhase() == MigrationRecord.Phase.ROLLED_BACK) {
+            throw new IllegalStateException("the migration is rolled back: stop this node");
+          }
+          return CopiedOffsets.read(all);
+        });
   }
 
   private long translate(ToLongFunction<CopiedJournals> translation, CopiedJournals notes) {
@@ -161,14 +164,14 @@ public final class EventQueries {
   }
 
   /** Returns how the notes of copies give this store's offset, for one of another journal. */
-  private Optional<ToLongFunction<CopiedJournals>> translationOf(
-      Selection which, Offset after) {
+  private Optional<ToLongFunction<CopiedJournals>> translationOf(Selection which, Offset after) {
     if (which.tagName().isEmpty() && after instanceof TimestampOffset time) {
       return Optional.of(notes -> {
         if (hasR2dbcOffsets) {
           throw new IllegalArgumentException(
-              "a projection has a TimestampOffset, which R2DBC's offset store would prefer to Troupe's offsets at each start:"
-                  + " delete its rows in the table of timestamp offsets, and store the offset that ShardingAdmin.offsetAfterCopy gives");
+              "a projection has a TimestampOffset, which R2DBC's offset store would prefer to"
+                  + " Troupe's offsets at each start: delete its rows in the table of timestamp"
+                  + " offsets, and store the offset that ShardingAdmin.offsetAfterCopy gives");
         }
         return SliceOffsets.translate(notes, which.query().getSlices(), time);
       });

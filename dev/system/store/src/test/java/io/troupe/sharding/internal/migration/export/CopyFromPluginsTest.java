@@ -489,10 +489,10 @@ class CopyFromPluginsTest {
   }
 
   @Test
-  void a_round_of_changes_finds_events_without_a_tag_and_the_tags_of_late_events(
+  void a_repeated_copy_finds_events_without_a_tag_and_the_tags_of_late_events(
       @TempDir Path directory) {
     String settings = "%s.dir = \"%s\"".formatted(OLD, directory.resolve("old"));
-    CopySource changes = CopySource.empty().withJournal(OLD).withTags(Set.of("all")).onlyChanges();
+    CopySource source = CopySource.empty().withJournal(OLD).withTags(Set.of("all"));
     try (TestStore own = new TestStore(directory, settings)) {
       own.write(OLD, "known", 1, "e", "all");
       own.write(OLD, "resting", 1, "e", "all");
@@ -502,17 +502,16 @@ class CopyFromPluginsTest {
               own.write(OLD, "known", 2, "after the scan", "all");
             }
           };
-      done(own.admin().copyFrom(changes, writing));
+      done(own.admin().copyFrom(source, writing));
       assertThat(own.tagged(ReplicatedReadJournal.IDENTIFIER, "all"))
           .containsExactly("known:1", "resting:1", "known:2");
-      done(own.admin().copyFrom(changes, progress -> {}));
+      done(own.admin().copyFrom(source, progress -> {}));
       own.write(OLD, "known", 3, "no tag");
       own.write(OLD, "new", 1, "no tag");
 
-      Copied copied = done(own.admin().copyFrom(changes, progress -> {}));
+      Copied copied = done(own.admin().copyFrom(source, progress -> {}));
 
       assertThat(copied.events()).isEqualTo(2);
-      assertThat(copied.ids()).as("ids that were read").isEqualTo(2);
     }
   }
 }
