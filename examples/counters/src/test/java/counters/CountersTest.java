@@ -43,7 +43,6 @@ class CountersTest {
   @Test
   void there_and_back() throws IOException, InterruptedException {
     List<Long> counts;
-    String statements;
     try (Nodes old = Nodes.onDatabase(data)) {
       increment(old, "On the database");
       try (Nodes troupe = Nodes.onTroupe(data)) {
@@ -55,13 +54,9 @@ class CountersTest {
         assertEquals(counts, troupe.askAll(1, "GET"));
         counts = increment(troupe, "On Troupe");
         troupe.troupe("migrate status");
-        statements = troupe.troupe("migrate rollback");
+        troupe.troupe("migrate rollback");
       }
     }
-    statements
-        .lines()
-        .filter(line -> line.contains("UPDATE"))
-        .forEach(sql -> Database.run(url, sql));
     try (Nodes old = Nodes.onDatabase(data)) {
       assertEquals(counts, old.askAll(1, "GET"));
       increment(old, "Back on the database");
