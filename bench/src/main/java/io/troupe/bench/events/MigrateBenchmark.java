@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Option;
     })
 public final class MigrateBenchmark extends Benchmark {
   static final int EVENTS_EACH = 10;
+  private static final int TURN_SECONDS = 4;
   private static final int NODES = ClusterSpec.NODES;
 
   @SuppressWarnings("InlineFormatString") // too long to stand in the call
@@ -49,6 +51,14 @@ public final class MigrateBenchmark extends Benchmark {
 
   @Option(names = "--entities", description = "Entities, each with ten events at the start.")
   private int entities = 10_000;
+
+  @Option(names = "--states", description = "Durable states, which no ask changes.")
+  private int states = 1_000;
+
+  @Option(
+      names = "--trigger-turns",
+      description = "Measure only the old cluster, in so many turns with and without the triggers.")
+  private int triggerTurns;
 
   @Option(names = "--rate", description = "Asks a second, each of which stores an event.")
   private int rate = 200;
@@ -68,7 +78,7 @@ public final class MigrateBenchmark extends Benchmark {
     // PostgreSQL may run as another user.
     Files.setPosixFilePermissions(scratch, PosixFilePermissions.fromString("rwx--x--x"));
     try (Postgres database = new Postgres(scratch, /* standbyCount= */ 0)) {
-      OldJournal.filled(database, entities, EVENTS_EACH);
+      OldJournal.filled(database, entities, EVENTS_EACH).addDurableStates(states);
       database.execute("alter table event_journal add arrived timestamptz");
       database.execute("alter table event_journal alter arrived set default clock_timestamp()");
       try (ForkedNodes old = start(scratch, database, "old", 1);
@@ -88,6 +98,10 @@ public final class MigrateBenchmark extends Benchmark {
     Watch watch = new Watch(database, old, next);
     next.ask(0, Step.START.name());
     watch.print("start");
+    if (triggerTurns > 0) {
+      next.close();
+      return measureTriggers(database, old);
+    }
     old.ask(0, Step.OFFER + " " + rate);
     if (!skipsVerify) {
       double same = next.ask(0, Step.VERIFY.name()).get(Figure.VERIFIED);
@@ -131,6 +145,46 @@ public final class MigrateBenchmark extends Benchmark {
     return true;
   }
 
+  /** The new nodes are stopped, as they would take the old cluster's cores. */
+  private boolean measureTriggers(Postgres database, ForkedNodes old)
+      throws IOException, RunFailed {
+    old.ask(0, Step.SATURATE + " " + 4 * TURN_SECONDS);
+    double[] ratios = new double[triggerTurns];
+    for (int turn = 0; turn < triggerTurns; turn++) {
+      boolean beginsWith = turn % 2 == 0;
+      double first = eventsPerSecond(database, old, beginsWith);
+      double second = eventsPerSecond(database, old, !beginsWith);
+      ratios[turn] = beginsWith ? first / second : second / first;
+    }
+    Arrays.sort(ratios);
+    System.out.printf(
+        Locale.ROOT,
+        "with the triggers, against without: %.2f (%.2f to %.2f)%n",
+        ratios[triggerTurns / 2],
+        ratios[0],
+        ratios[triggerTurns - 1]);
+    return true;
+  }
+
+  private static double eventsPerSecond(Postgres database, ForkedNodes old, boolean hasTriggers)
+      throws IOException, RunFailed {
+    for (String table : List.of("event_journal", "event_tag")) {
+      database.execute(
+          "alter table %s %s trigger user".formatted(table, hasTriggers ? "enable" : "disable"));
+    }
+    database.execute("truncate troupe_event_journal_changes");
+    Done load = Share.sum(old.askAll(Step.SATURATE + " " + TURN_SECONDS));
+    boolean hasNotes =
+        !database.execute("select count(*) from troupe_event_journal_changes").equals("0");
+    if (load.failures() > 0 || hasNotes != hasTriggers) {
+      throw new IllegalStateException("an ask has failed, or the triggers were not switched");
+    }
+    double rate = load.operations() * 1e9 / load.nanos();
+    System.out.printf(
+        Locale.ROOT, "%s triggers: %,.0f events/s%n", hasTriggers ? "with" : "without", rate);
+    return rate;
+  }
+
   private static String lags(Postgres database, String rows) {
     return database.execute(
         """
@@ -151,6 +205,7 @@ public final class MigrateBenchmark extends Benchmark {
         pekko.cluster.seed-nodes = %s
         pekko.cluster.sharding.passivation { strategy = default-strategy, default-strategy.active-entity-limit = 5000 }
         pekko.remote.artery.canonical.hostname = 127.0.0.1
+        jdbc-durable-state-store.use-shared-db = slick
         %s = "%s"
         """
                 .formatted(

@@ -1,6 +1,7 @@
 package io.troupe.bench.events;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.bench.driver.ClosedLoop;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.HeapWatch;
@@ -47,6 +48,7 @@ final class MigrateMain implements ForkedJvm.Program {
    */
   static final String NOTE = "(convert_from(event_payload, 'UTF8')::json ->> 'note')";
 
+  private static final int CALLERS = 64;
   private static final long ASKER = ProcessHandle.current().pid();
   private static final EntityTypeKey<Book> TYPE = EntityTypeKey.create(Book.class, "Account");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -59,6 +61,8 @@ final class MigrateMain implements ForkedJvm.Program {
     ANSWER,
     /** PER_SECOND: offers events until the next such request; is answered with the load before. */
     OFFER,
+    /** SECONDS: has some callers store events as fast as they can. */
+    SATURATE,
     /** Is answered when the store is founded. */
     FOUNDED,
     START,
@@ -108,6 +112,8 @@ final class MigrateMain implements ForkedJvm.Program {
         yield DONE;
       }
       case OFFER -> Share.of(load.change(Double.parseDouble(words[1])));
+      case SATURATE ->
+          Share.of(ClosedLoop.run(CALLERS, Double.parseDouble(words[1]), (_, _) -> book()));
       case FOUNDED -> {
         admin().migration().toCompletableFuture().join();
         yield DONE;

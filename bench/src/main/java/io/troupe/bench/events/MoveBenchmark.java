@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     description = {
       "Fills PostgreSQL with events that have one tag, and copies them into nodes that share a"
           + " JVM.",
-      "Then adds some events, and copies only those. Needs: apt-get install postgresql."
+      "Then adds some events, and repeats the copy. Needs: apt-get install postgresql."
     })
 public final class MoveBenchmark extends Benchmark {
   @Option(names = "--entities", split = ",", description = "One run for each number.")

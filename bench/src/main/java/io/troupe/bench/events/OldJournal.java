@@ -56,6 +56,19 @@ final class OldJournal {
     return "Account|" + entity;
   }
 
+  void addDurableStates(int count) {
+    database.execute(
+        """
+        insert into durable_state (persistence_id, revision, state_payload, state_serial_id,
+            state_serial_manifest, state_timestamp)
+        select 'Profile|' || entity, 1, convert_to(json_build_object('entity', entity, 'number', 1,
+            'note', md5(random()::text) || md5(random()::text))::text, 'UTF8'), %d, '%s', %d
+        from generate_series(1, %d) entity
+        """
+            .formatted(JACKSON_JSON, Booked.class.getName(), System.currentTimeMillis(), count));
+    database.execute("vacuum analyze durable_state");
+  }
+
   /** Gives one event each to so many entities, evenly spread. The count must never grow. */
   void add(int count) {
     sequenceNr++;

@@ -52,7 +52,7 @@ class KilledMigrationTest {
           killWorkerAt("phase=COPYING");
           lock.rollback();
         }
-        untilAnswer("status", "phase=FOLLOWING");
+        untilAnswer("start", "phase=FOLLOWING"); // the lock may have refused the first one
         payAll(2, cart -> carts.put(cart, old.pay(cart, 3)));
         killWorkerAt("phase=FOLLOWING");
         awaitTotal(carts);

@@ -92,6 +92,20 @@ class ProjectionWorkersTest {
   }
 
   @Test
+  void a_worker_whose_last_event_has_several_tags_is_behind_if_one_of_them_goes_on() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
+      old.pay("anna", 2);
+    }
+    Shop.execute(url, "INSERT INTO \"event_tag\" VALUES (1, 'first')");
+    store("totals", "main", 1);
+    try (ShopNode next = ShopNode.onTroupe(url, data)) {
+      assertThat(next.start().workers()).map(Migration.Worker::lag).containsExactly(1L);
+      assertThat(refusal(next.cutOver(Option.UNVERIFIED))).contains("reads none of [carts]");
+    }
+  }
+
+  @Test
   void the_status_lists_all_workers_and_obstacles_while_the_old_cluster_serves() {
     try (ShopNode old = ShopNode.onDatabase(url);
         ShopNode next = ShopNode.onTroupe(url, data)) {

@@ -336,7 +336,7 @@ class TablesTest {
                         }
                       }));
 
-      assertTrue(why.startsWith("cannot copy: the database of jdbc-journal has gone away: "), why);
+      assertTrue(why.startsWith("cannot copy: the database of jdbc-journal has failed: "), why);
       assertEquals(3000, stores.copyIn(DATABASE).events());
     }
   }

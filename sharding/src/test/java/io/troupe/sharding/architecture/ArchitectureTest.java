@@ -138,7 +138,7 @@ class ArchitectureTest {
     assertThat(
             SHARDING.get(ShardingAdmin.class).getMethods().stream()
                 .filter(method -> !method.getModifiers().contains(JavaModifier.PRIVATE))
-                .filter(method -> !reachesJobRunner(method, 4))
+                .filter(method -> !reachesJobRunner(method, 5))
                 .map(JavaMethod::getName))
         .containsOnly(
             "get",

@@ -50,7 +50,7 @@ record Cutover(
 
   /** Notes what a cutover would refuse or leave behind now. */
   void dryRun() {
-    note(offsets().behindDatabase(StepOptions.NONE, new HashMap<>()));
+    note(offsets().behindDatabase(new HashMap<>()));
   }
 
   private void note(List<WorkerLag> workers) {
@@ -146,7 +146,7 @@ record Cutover(
 
   /** Returns the workers that are left out. */
   private List<String> requireNoObstacle(StepOptions options, Map<String, Long> reached) {
-    List<WorkerLag> workers = offsets().behindDatabase(options, reached);
+    List<WorkerLag> workers = offsets().behindDatabase(reached);
     MigrationStatus.requireKnown(options, workers.stream().map(WorkerLag::getName).toList());
     MigrationStatus.requireNone(
         MigrationStatus.obstacles(

@@ -60,7 +60,7 @@ final class ForwardCopy {
     return hasChanged;
   }
 
-  /** Returns false if there are changes that it has left to the next round. */
+  /** Returns false if it may have left changes to the next round. */
   private boolean round(String phase, boolean comparesAll, boolean retriesRefused, Job job)
       throws IOException {
     long beganMillis = record.nowMillis();
@@ -104,7 +104,7 @@ final class ForwardCopy {
     if (hasAll) {
       rows.forEach(ChangeLog::delete);
     }
-    return isDone;
+    return isDone && (!isWhole || marks.logs().isEmpty()); // a whole round may have taken long
   }
 
   /** A refused id is read whole, as the store may lack any part of it. */

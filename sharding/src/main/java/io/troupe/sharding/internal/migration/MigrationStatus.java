@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
+import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
 import io.troupe.sharding.internal.proto.migration.MigrationStep;
 import io.troupe.sharding.internal.proto.migration.MigrationVerification;
 import io.troupe.sharding.ring.Finding;
@@ -167,15 +168,25 @@ public final class MigrationStatus {
   }
 
   private static String nextAfter(MigrationRecord record) {
+    if (record.getRequest().getIsOpen() && record.getRequest().getVerb() == Verb.VERIFY) {
+      return "wait for the verification: `troupe migrate verify` shows its progress";
+    } else if (record.getPhase() == Phase.CUT_OVER && record.getHasOldNode()) {
+      return "stop the node of the old cluster that still runs, and run `troupe migrate verify`";
+    }
     boolean hasRefused = record.getRefusedCount() > 0;
     return switch (record.getPhase()) {
       case NONE, COMPLETE, UNRECOGNIZED ->
           "nothing: the store is open, and leaves the database alone";
       case WAITING -> "run `troupe migrate start`, or `troupe init` to begin without data";
-      case COPYING ->
-          record.getStatementsCount() > 0
-              ? "have the tables' owner run the statements, and run `troupe migrate start`"
-              : "wait for the copy: `troupe migrate start` shows its progress";
+      case COPYING -> {
+        if (record.getStatementsCount() > 0) {
+          yield "have the tables' owner run the statements, and run `troupe migrate start`";
+        }
+        yield record.getRequest().getIsRefused()
+            ? "run `troupe migrate start` again, which was refused: "
+                + record.getRequest().getFailure()
+            : "wait for the copy: `troupe migrate start` shows its progress";
+      }
       case FOLLOWING -> {
         if (hasRefused) {
           yield "see to the refused ids in the database, and run `troupe migrate verify`";

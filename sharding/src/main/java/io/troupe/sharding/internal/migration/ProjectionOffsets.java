@@ -46,8 +46,8 @@ record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords 
   }
 
   /** See {@link TagWorkers#behindDatabase}. */
-  List<WorkerLag> behindDatabase(StepOptions options, Map<String, Long> reached) {
-    List<WorkerLag> all = new ArrayList<>(byTags().behindDatabase(options, reached));
+  List<WorkerLag> behindDatabase(Map<String, Long> reached) {
+    List<WorkerLag> all = new ArrayList<>(byTags().behindDatabase(reached));
     bySlices().ifPresent(workers -> all.addAll(workers.behindDatabase()));
     return all;
   }

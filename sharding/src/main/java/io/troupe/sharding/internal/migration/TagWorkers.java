@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.migration;
 
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.Migration;
 import io.troupe.sharding.internal.base.pekko.JournalClient;
 import io.troupe.sharding.internal.migration.copy.Copies;
@@ -9,6 +10,7 @@ import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.migration.source.SourceIndex;
 import io.troupe.sharding.internal.migration.tables.EventTable;
+import io.troupe.sharding.internal.migration.tables.NameColumn;
 import io.troupe.sharding.internal.migration.tables.OffsetTable;
 import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
 import io.troupe.sharding.internal.migration.tables.OrderedEventTable;
@@ -26,7 +28,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
@@ -62,16 +67,11 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
    * @param reached gets, for some tags, an offset before the tag's end after which a query gets
    *     nothing
    */
-  List<WorkerLag> behindDatabase(StepOptions options, Map<String, Long> reached) {
+  List<WorkerLag> behindDatabase(Map<String, Long> reached) {
     List<Worker> workers =
         database.tables().offsets().stream().flatMap(table -> table.workers().stream()).toList();
     Map<String, Offset> ends = workers.isEmpty() ? Map.of() : endsAtCopy();
-    return workers.stream()
-        .map(it ->
-            options.names(it.name())
-                ? ProjectionOffsets.lag(it, 0, "it is left out")
-                : lagOf(it, ends, reached))
-        .toList();
+    return workers.stream().map(it -> lagOf(it, ends, reached)).toList();
   }
 
   private WorkerLag lagOf(Worker worker, Map<String, Offset> ends, Map<String, Long> reached) {
@@ -104,26 +104,34 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
       return ProjectionOffsets.lag(
           worker, 0, "its offset lies beyond the last event, so it may read another journal");
     }
-    long least = Long.MAX_VALUE;
+    long most = 0;
+    SortedSet<String> unread = new TreeSet<>();
     for (String tag : tags.isEmpty() ? Set.of(ANY_TAG) : tags) {
       long lag = countAfter(tag, offset, tag.equals(ANY_TAG) ? last : numberOf(ends.get(tag)));
-      least = Math.min(least, lag);
-      (tag.equals(ANY_TAG) ? ends.keySet() : Set.of(tag))
-          .stream()
-              .filter(it -> lag == 0 && numberOf(ends.get(it)) > offset)
-              .forEach(it -> reached.merge(it, offset, Math::min));
+      most = Math.max(most, lag);
+      if (lag > 0) {
+        unread.add(Printable.of(tag));
+      } else {
+        (tag.equals(ANY_TAG) ? ends.keySet() : Set.of(tag))
+            .stream()
+                .filter(it -> numberOf(ends.get(it)) > offset)
+                .forEach(it -> reached.merge(it, offset, Math::min));
+      }
     }
     String problem =
         tags.isEmpty()
-            ? "its tag is not known, and events follow its offset %d"
-            : "it has not handled the events after offset %d";
-    return ProjectionOffsets.lag(worker, least, least == 0 ? "" : problem.formatted(offset));
+            ? "its tag is not known, and events follow its offset " + offset
+            : unread.size() < tags.size()
+                ? "its tag is not known. Leave it out if it reads none of %s, which have events after its offset %s"
+                    .formatted(unread, offset)
+                : "it has not handled the events after offset " + offset;
+    return ProjectionOffsets.lag(worker, most, most == 0 ? "" : problem);
   }
 
   private boolean readsStates(Worker worker, Map<String, Offset> ends) {
-    return !ends.containsKey(worker.key())
-        && database.tables().all(StateTable.class).stream()
-            .anyMatch(table -> table.tags().has(worker.key()));
+    Stream<NameColumn> tags =
+        database.tables().all(StateTable.class).stream().map(StateTable::tags);
+    return !ends.containsKey(worker.key()) && tags.anyMatch(column -> column.has(worker.key()));
   }
 
   private List<OrderedEventTable> journals() {

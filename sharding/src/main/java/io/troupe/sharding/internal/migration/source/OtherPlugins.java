@@ -51,6 +51,8 @@ public final class OtherPlugins {
   }
 
   /**
+   * Does the same for a copy that reads or writes some tables itself.
+   *
    * @param needsNoClass gets the id and the kind of a plugin
    */
   public static void check(

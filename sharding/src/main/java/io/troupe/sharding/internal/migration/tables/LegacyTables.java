@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.migration.tables;
 
 import io.troupe.sharding.internal.migration.tables.EventTable.NewEvent;
+import io.troupe.sharding.internal.proto.migration.LegacyMessage;
+import io.troupe.sharding.internal.proto.migration.LegacyObject;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -13,8 +15,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.pekko.persistence.serialization.MessageFormats.PersistentMessage;
-import org.apache.pekko.persistence.serialization.MessageFormats.PersistentPayload;
 import troupe.shaded.protobuf.ByteString;
 
 /**
@@ -61,12 +61,13 @@ final class LegacyTables {
     @Override
     void readContent(Transaction transaction, Transaction.Row row, EventRecord.Builder record) {
       try {
-        PersistentMessage message =
-            PersistentMessage.parseFrom(
-                table.payload(transaction, row, "message", 6).toByteArray());
-        Event.Builder event = record.setWriter(message.getWriterUuid()).getEventBuilder();
+        LegacyMessage message =
+            LegacyMessage.parseFrom(table.payload(transaction, row, "message", 6));
+        Event.Builder event = record.setWriter(message.getWriter()).getEventBuilder();
         event.setTimestamp(Math.max(0, message.getTimestamp())).setManifest(message.getManifest());
-        event.setEvent(serialized(message.getPayload()));
+        if (message.hasEvent()) {
+          event.setEvent(serialized(message.getEvent()));
+        }
         if (message.hasMetadata()) {
           event.setMetadata(serialized(message.getMetadata()));
         }
@@ -75,21 +76,18 @@ final class LegacyTables {
       }
     }
 
-    private static Serialized.Builder serialized(PersistentPayload payload) {
+    private static Serialized.Builder serialized(LegacyObject payload) {
       return Serialized.newBuilder()
           .setSerializerId(payload.getSerializerId())
-          .setManifest(payload.getPayloadManifest().toStringUtf8())
-          .setPayload(ByteString.copyFrom(payload.getPayload().asReadOnlyByteBuffer()));
+          .setManifest(payload.getManifest())
+          .setPayload(payload.getPayload());
     }
 
-    private static PersistentPayload.Builder payload(Serialized object) {
-      return PersistentPayload.newBuilder()
+    private static LegacyObject.Builder payload(Serialized object) {
+      return LegacyObject.newBuilder()
           .setSerializerId(object.getSerializerId())
-          .setPayloadManifest(
-              org.apache.pekko.protobufv3.internal.ByteString.copyFromUtf8(object.getManifest()))
-          .setPayload(
-              org.apache.pekko.protobufv3.internal.ByteString.copyFrom(
-                  object.getPayload().asReadOnlyByteBuffer()));
+          .setManifest(object.getManifest())
+          .setPayload(object.getPayload());
     }
 
     @Override
@@ -99,14 +97,14 @@ final class LegacyTables {
 
     private SortedMap<String, Object> messageRow(NewEvent added, boolean isDeleted) {
       Event event = added.record().getEvent();
-      PersistentMessage.Builder message =
-          PersistentMessage.newBuilder()
+      LegacyMessage.Builder message =
+          LegacyMessage.newBuilder()
               .setPersistenceId(added.id())
               .setSequenceNr(event.getSequenceNr())
               .setManifest(event.getManifest())
-              .setWriterUuid(added.record().getWriter())
+              .setWriter(added.record().getWriter())
               .setTimestamp(event.getTimestamp())
-              .setPayload(payload(event.getEvent()));
+              .setEvent(payload(event.getEvent()));
       if (event.hasMetadata()) {
         message.setMetadata(payload(event.getMetadata()));
       }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.apache.pekko.persistence.query.Offset;
 
 /** The table of events of {@code pekko-persistence-r2dbc}. Its order is that of its timestamps. */
-public final class R2dbcEventTable extends EventTable {
+final class R2dbcEventTable extends EventTable {
   private final R2dbcTables tables;
   private final R2dbcSettings settings;
 

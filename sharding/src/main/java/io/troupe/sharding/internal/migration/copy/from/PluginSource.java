@@ -66,7 +66,7 @@ public final class PluginSource {
     this.notes = notes;
     this.types = new TypeFilter(source);
     this.collations = collations;
-    this.spellings = new SourceSpellings(source, collations, types, refusals);
+    this.spellings = new SourceSpellings(source, collations, refusals);
     this.tags = new TagSpellings(collations.eventTags());
   }
 

@@ -23,16 +23,14 @@ final class SourceSpellings {
 
   private final CopySource source;
   private final Collations collations;
-  private final TypeFilter types;
   private final Refusals refusals;
 
   /** One id of each type that is not chosen. */
   private final Map<String, String> ofOtherTypes = new HashMap<>();
 
-  SourceSpellings(CopySource source, Collations collations, TypeFilter types, Refusals refusals) {
+  SourceSpellings(CopySource source, Collations collations, Refusals refusals) {
     this.source = source;
     this.collations = collations;
-    this.types = types;
     this.refusals = refusals;
   }
 

@@ -41,6 +41,7 @@ public final class ErasedEntities {
   boolean leavesOut(Entity source) {
     boolean hasData =
         source.history().getHighest() > 0
+            || source.history().getSkippedTo() > 0
             || source.newestSnapshot() >= 0
             || source.staged().getOthersCount() > 0;
     return hasData && leavesOut(source.id());

@@ -226,6 +226,7 @@ public record StoreRecords(
   boolean isErased(String id, Done here) {
     return here.getWasErased()
         && here.getNewest() == 0
+        && here.getSkippedTo() == 0
         && !OwnStates.include(id)
         && state(id).isEmpty();
   }
