@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -147,12 +148,20 @@ class FenceTest {
         url,
         """
         CREATE ROLE clerk LOGIN; GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO clerk;
-        GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO clerk
+        GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO clerk;
+        CREATE ROLE keeper; GRANT clerk TO keeper; ALTER SCHEMA public OWNER TO keeper
         """);
+    Stream.of(
+            "event_journal",
+            "event_tag",
+            "snapshot",
+            "durable_state",
+            "pekko_projection_offset_store")
+        .forEach(table -> Shop.execute(url, "ALTER TABLE " + table + " OWNER TO keeper"));
     try (ShopNode next = ShopNode.onTroupe(url.replace("user=bank", "user=clerk"), data)) {
       assertThat(refusal(next.admin().startMigration(_ -> {})))
           .contains("may not make triggers", "--no-triggers");
-      Shop.execute(url, String.join("\n", next.migration().statements()));
+      Shop.execute(url, "SET ROLE keeper; " + String.join("\n", next.migration().statements()));
 
       assertThat(next.start().statements()).isEmpty();
       payOnDatabase(2);

@@ -106,6 +106,20 @@ class ProjectionWorkersTest {
   }
 
   @Test
+  void the_offset_table_is_found_in_lower_case_as_its_module_spells_it() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
+    }
+    store("totals", "carts", 1);
+    String capitals = "pekko.projection.jdbc.offset-store.table = Pekko_Projection_Offset_Store";
+    try (ShopNode next = ShopNode.onTroupe(url, data, capitals)) {
+      assertThat(next.start().workers())
+          .map(Migration.Worker::name)
+          .containsExactly("totals/carts");
+    }
+  }
+
+  @Test
   void the_status_lists_all_workers_and_obstacles_while_the_old_cluster_serves() {
     try (ShopNode old = ShopNode.onDatabase(url);
         ShopNode next = ShopNode.onTroupe(url, data)) {

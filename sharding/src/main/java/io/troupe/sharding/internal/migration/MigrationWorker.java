@@ -177,6 +177,9 @@ final class MigrationWorker implements Runnable {
       reverse().round(/* comparesAll= */ false, job);
       return;
     }
+    if (now.getPhase() == Phase.COPYING && now.getRequest().getIsRefused()) {
+      return; // until the operator repeats the start
+    }
     Parts all = parts();
     all.cutover().undo();
     if (!all.marks().logs().isEmpty() || now.getComparesAll() || now.getPhase() == Phase.COPYING) {

@@ -53,16 +53,22 @@ public final class OffsetTable {
         .map(config::getConfig);
   }
 
-  /** The module for JDBC spells all names in upper case on Oracle. */
+  /** The module for JDBC changes the case of the names of its table, by its dialect. */
   private static Table tableOf(Database database, Config module) {
     Config names = module.getConfig("offset-store");
-    boolean isOracle =
-        module.hasPath("dialect") && module.getString("dialect").equals("oracle-dialect");
+    String dialect = module.hasPath("dialect") ? module.getString("dialect") : "";
     boolean isLowerCase =
-        !isOracle
+        !dialect.equals("oracle-dialect")
             && (!names.hasPath("use-lowercase-schema") || names.getBoolean("use-lowercase-schema"));
     Function<String, String> quoted =
-        name -> database.quoted(isOracle ? name.toUpperCase(Locale.ROOT) : name);
+        name ->
+            database.quoted(
+                switch (dialect) {
+                  case "oracle-dialect" -> name.toUpperCase(Locale.ROOT);
+                  case "postgres-dialect", "h2-dialect" ->
+                      isLowerCase ? name.toLowerCase(Locale.ROOT) : name;
+                  default -> name;
+                });
     String schema = names.hasPath("schema") ? names.getString("schema").strip() : "";
     return new Table(
         database,

@@ -71,14 +71,24 @@ record PostgresDialect() implements Dialect {
         "ALTER TABLE %s ENABLE ALWAYS TRIGGER %s".formatted(watched.table(), watched.own()));
   }
 
+  /** Only a superuser can give an object to a user who may not create it in its schema. */
   @Override
   public List<String> grant(Transaction transaction, Watched first, List<Watched> all) {
     String user = transaction.texts("SELECT quote_ident(current_user)").getFirst();
-    return Stream.concat(
-            Stream.of(ChangeLog.MARK, ChangeLog.CHANGES, ChangeLog.REFUSALS)
-                .map(it -> "TABLE " + first.own(it)),
-            all.stream().map(it -> "FUNCTION " + it.own("()")))
-        .map(it -> "ALTER " + it + " OWNER TO " + user)
+    String closed =
+        "SELECT DISTINCT relnamespace::regnamespace::text FROM pg_class, unnest(?) t WHERE oid ="
+            + " to_regclass(t) AND NOT has_schema_privilege(relnamespace, 'CREATE')";
+    List<String> schemas =
+        transaction.texts(closed, (Object) all.stream().map(Watched::table).toArray(String[]::new));
+    return Stream.of(
+            schemas.stream().map(it -> "GRANT CREATE ON SCHEMA " + it + " TO " + user),
+            Stream.concat(
+                    Stream.of(ChangeLog.MARK, ChangeLog.CHANGES, ChangeLog.REFUSALS)
+                        .map(it -> "TABLE " + first.own(it)),
+                    all.stream().map(it -> "FUNCTION " + it.own("()")))
+                .map(it -> "ALTER " + it + " OWNER TO " + user),
+            schemas.stream().map(it -> "REVOKE CREATE ON SCHEMA " + it + " FROM " + user))
+        .flatMap(it -> it)
         .toList();
   }
 
