@@ -37,7 +37,6 @@ import io.troupe.sharding.internal.migration.export.Scope;
 import io.troupe.sharding.internal.migration.export.StoreReader;
 import io.troupe.sharding.internal.migration.source.KnownJournal;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
-import io.troupe.sharding.internal.migration.source.QueryIndex;
 import io.troupe.sharding.internal.migration.source.SourceIndex;
 import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -189,7 +188,7 @@ public final class Copies {
             .filter(id -> tables.events(Tables.Use.READING).isEmpty())
             .map(id -> OtherPlugins.journalToRead(system, id))
             .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
-    Copied copied = copyFrom(source, index, tables, events, records, round, job);
+    Copied copied = copyFrom(source, index, events, records, round, job);
     return withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
   }
 
@@ -213,8 +212,7 @@ public final class Copies {
     Copied copied =
         copyFrom(
             CopySource.empty().withJournal(events.name()),
-            QueryIndex.ofIds(system, readJournal),
-            new Tables(system, CopySource.empty()),
+            SourceIndex.of(system, readJournal),
             Optional.of(events),
             new StoreRecords(Blocking.await(store.shards().open()), /* leavesOutErased= */ true),
             Round.ofAll(),
@@ -225,7 +223,6 @@ public final class Copies {
   private Copied copyFrom(
       CopySource source,
       SourceIndex index,
-      Tables tables,
       Optional<SourceEvents> events,
       StoreRecords records,
       Round round,
@@ -249,17 +246,21 @@ public final class Copies {
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace())) {
       EntityReads reads =
           new EntityReads(
-              system, source, events, tables, staging.spool(), store.shards().maxObjectBytes());
+              system,
+              source,
+              events,
+              index.tables(),
+              staging.spool(),
+              store.shards().maxObjectBytes());
       PluginSource plugins =
-          new PluginSource(
-              source, index, tables.collations(), reads, records, staging, refusals, job, notes);
+          new PluginSource(source, index, reads, records, staging, refusals, job, notes);
       List<String> warnings = new ArrayList<>();
       if (records.isMirror() && round.changed().isEmpty()) {
         notes.startOver();
       }
       round.reading().accept(() -> warnings.addAll(plugins.stage(round.changed())));
       if (!records.isMirror()) {
-        tables.sliceOffsets().ifPresent(notes::noteSkipped);
+        index.tables().sliceOffsets().ifPresent(notes::noteSkipped);
       }
       copy.check();
       Copied copied = copy.write();

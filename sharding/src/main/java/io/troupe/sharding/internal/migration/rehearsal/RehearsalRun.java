@@ -9,7 +9,7 @@ import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.rehearsal.BothSides.Outcome;
 import io.troupe.sharding.internal.migration.rehearsal.BothSides.Trial;
 import io.troupe.sharding.internal.migration.rehearsal.BothSides.Verdict;
-import io.troupe.sharding.internal.migration.source.SourceIds;
+import io.troupe.sharding.internal.migration.source.SourceIndex;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Job;
@@ -109,7 +109,7 @@ public final class RehearsalRun {
       job.report(new Progress("listing ids", 0, 0));
       List<String> warnings =
           new ArrayList<>(
-              SourceIds.list(
+              SourceIndex.listIds(
                   system.classicSystem(),
                   plan.source(),
                   id -> {

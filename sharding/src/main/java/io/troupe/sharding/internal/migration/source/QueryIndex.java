@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.migration.source;
 
 import com.typesafe.config.Config;
 import io.troupe.sharding.CopySource;
+import io.troupe.sharding.internal.migration.source.SourceIndex.StateListener;
 import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
+import java.util.stream.Gatherers;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
@@ -25,7 +26,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.jspecify.annotations.Nullable;
 
 /** The index that Pekko's queries give: it knows only the tags that the user names. */
-public final class QueryIndex implements SourceIndex {
+final class QueryIndex {
   private static final int IDS_IN_PAGE = 10_000;
   private static final String FIX = "name them with --ids (CopySource.withIds)";
 
@@ -39,16 +40,13 @@ public final class QueryIndex implements SourceIndex {
   private final Set<String> warnings = new LinkedHashSet<>();
   private @Nullable Object readJournal;
 
-  QueryIndex(ActorSystem system, CopySource source) {
+  /**
+   * @param readJournal null for the one of the source
+   */
+  QueryIndex(ActorSystem system, CopySource source, @Nullable Object readJournal) {
+    this.readJournal = readJournal;
     this.system = system;
     this.source = source;
-  }
-
-  /** Returns the index of the ids that a read journal lists. */
-  public static SourceIndex ofIds(ActorSystem system, CurrentPersistenceIdsQuery readJournal) {
-    QueryIndex index = new QueryIndex(system, CopySource.empty());
-    index.readJournal = readJournal;
-    return index;
   }
 
   private <T> Optional<T> query(Class<T> kind) {
@@ -64,8 +62,7 @@ public final class QueryIndex implements SourceIndex {
     return Optional.ofNullable(readJournal).filter(kind::isInstance).map(kind::cast);
   }
 
-  @Override
-  public void listEvents(ObjLongConsumer<String> each) {
+  void listEvents(Consumer<String> each) {
     Optional<CurrentPersistenceIdsQuery> ids =
         source.journal().filter(id -> KnownJournal.keepsNoIds(system, id)).isPresent()
             ? Optional.empty()
@@ -74,7 +71,7 @@ public final class QueryIndex implements SourceIndex {
         BlockingStreams.forEach(
             system,
             query.currentPersistenceIds().filterNot(id -> OtherPlugins.isTagOfLeveldb(query, id)),
-            id -> each.accept(id, 0)));
+            each));
     source.journal().ifPresent(journal -> noteIds(journal, ids.isPresent()));
   }
 
@@ -93,17 +90,7 @@ public final class QueryIndex implements SourceIndex {
     }
   }
 
-  @Override
-  public boolean listSnapshots(Consumer<String> each) {
-    return source.snapshotStore().isEmpty();
-  }
-
-  @Override
-  public void listStates(StateListener each) {
-    if (source.stateStore().isEmpty()) {
-      return;
-    }
-    String plugin = source.stateStore().get();
+  void listStates(String plugin, StateListener each) {
     DurableStateStore<Object> store = OtherPlugins.stateStore(system, plugin);
     boolean hasTags = false;
     if (store instanceof DurableStateStoreQuery<Object> byTag) {
@@ -145,23 +132,11 @@ public final class QueryIndex implements SourceIndex {
     return source.tags().orElse(Set.of()).stream().filter(tag -> !tag.isEmpty()).sorted().toList();
   }
 
-  @Override
-  public boolean knowsTags() {
-    return false;
-  }
-
-  /** A read journal that was given as an object may show a part of its journal on purpose. */
-  @Override
-  public boolean findsUnlistedIds() {
-    return source.journal().isPresent();
-  }
-
   /**
    * A query of Cassandra ends some seconds after it was made, whenever it runs. So many queries are
    * made at once and share that wait, while few run at once and hold pages in memory.
    */
-  @Override
-  public boolean scan(long after, PlaceListener each) {
+  boolean scan(PlaceListener each) {
     List<String> tags = tags();
     if (source.journal().isEmpty() || tags.isEmpty()) {
       return false;
@@ -169,9 +144,9 @@ public final class QueryIndex implements SourceIndex {
       warnings.add(source.journal().get() + " has no query by tag: its events arrive without tags");
       return false;
     }
-    for (int from = 0; from < tags.size(); from += QUERIES_MADE_AT_ONCE) {
-      List<Source<Found, NotUsed>> queries =
-          tags.stream().skip(from).limit(QUERIES_MADE_AT_ONCE).map(this::eventsOf).toList();
+    for (List<String> some :
+        tags.stream().gather(Gatherers.windowFixed(QUERIES_MADE_AT_ONCE)).toList()) {
+      List<Source<Found, NotUsed>> queries = some.stream().map(this::eventsOf).toList();
       BlockingStreams.forEach(
           system,
           Source.from(queries).flatMapMerge(QUERIES_RUN_AT_ONCE, query -> query),
@@ -203,8 +178,7 @@ public final class QueryIndex implements SourceIndex {
     }
   }
 
-  @Override
-  public List<String> warnings() {
+  List<String> warnings() {
     return List.copyOf(warnings);
   }
 }

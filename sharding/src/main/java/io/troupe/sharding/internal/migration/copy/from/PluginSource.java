@@ -49,7 +49,6 @@ public final class PluginSource {
   public PluginSource(
       CopySource source,
       SourceIndex index,
-      Collations collations,
       EntityReads reads,
       StoreRecords store,
       Staging staging,
@@ -65,7 +64,7 @@ public final class PluginSource {
     this.job = job;
     this.notes = notes;
     this.types = new TypeFilter(source);
-    this.collations = collations;
+    this.collations = index.tables().collations();
     this.spellings = new SourceSpellings(source, collations, refusals);
     this.tags = new TagSpellings(collations.eventTags());
   }
