@@ -137,9 +137,9 @@ public final class Copy implements Closeable {
   /** Writes what was checked, and stops at each mark. */
   public Copied write(Marks marks) throws IOException {
     job.beginChanges();
-    Destination.Written written =
-        new Destination.Written(new LongAdder(), new LongAdder(), new LongAdder());
-    Destination.Appender appender = destination.appender(tasks, refusals, written);
+    Destination.Writing writing =
+        new Destination.Writing(tasks, refusals, new LongAdder(), new LongAdder(), new LongAdder());
+    Destination.Appender appender = destination.appender(writing);
     Counter events = new Counter(job::report, "writing events", missingCount.sum());
     missing.drain((order, value) -> {
       if (marks.hasBefore(order)) {
@@ -166,13 +166,13 @@ public final class Copy implements Closeable {
         done,
         entity -> {
           beforeEachWrite.run();
-          destination.finish(entity, written);
+          destination.finish(entity, writing);
         });
     return new Copied(
         histories.sum(),
-        written.events().sum(),
-        written.snapshots().sum(),
-        written.states().sum(),
+        writing.events().sum(),
+        writing.snapshots().sum(),
+        writing.states().sum(),
         refusals.all(),
         0,
         0,

@@ -4,6 +4,7 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
 
 /**
  * Takes what a {@link Copy} writes. Methods block, and are called for several ids at once. They
@@ -24,8 +25,18 @@ public interface Destination {
     void flush();
   }
 
-  /** Counts what was written. Thread-safe. */
-  record Written(LongAdder events, LongAdder snapshots, LongAdder states) {}
+  /** The tasks and the refusals of a copy that writes, and its counts of what was written. */
+  record Writing(
+      OrderedTasks tasks,
+      Refusals refusals,
+      LongAdder events,
+      LongAdder snapshots,
+      LongAdder states) {
+    /** Runs a write of events, which returns their number, unless their id is refused. */
+    public void unlessRefused(String id, IntSupplier write) {
+      refusals.unlessRefused(id, () -> events.add(write.getAsInt()));
+    }
+  }
 
   /** Sees each record of a file or of the store, and returns whether it is wanted. */
   boolean takes(BackupRecord record);
@@ -37,8 +48,8 @@ public interface Destination {
    */
   long check(Entity entity);
 
-  Appender appender(OrderedTasks tasks, Refusals refusals, Written written);
+  Appender appender(Writing writing);
 
   /** Deletes and writes all but events, which are written. */
-  void finish(Entity entity, Written written);
+  void finish(Entity entity, Writing writing);
 }

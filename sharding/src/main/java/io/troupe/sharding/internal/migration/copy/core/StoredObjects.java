@@ -6,8 +6,11 @@ import io.troupe.sharding.internal.node.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
 
@@ -26,6 +29,13 @@ public final class StoredObjects {
     return orRefuse(
         "event " + record.getEvent().getSequenceNr(),
         () -> events.decode(id, record.toByteString()));
+  }
+
+  /** Returns what a recovery through some adapters makes of an event. */
+  public List<Object> recovered(
+      String id, EventRecord record, Function<PersistentRepr, List<Object>> adapters) {
+    PersistentRepr stored = event(id, record);
+    return orRefuse("event " + stored.sequenceNr(), () -> adapters.apply(stored));
   }
 
   /**
@@ -58,6 +68,11 @@ public final class StoredObjects {
     } catch (Exception noSerializer) {
       return one.getClass() == other.getClass() && !Classes.hasEquals(one.getClass());
     }
+  }
+
+  public boolean areAllSame(List<Object> one, List<Object> other) {
+    return one.size() == other.size()
+        && IntStream.range(0, one.size()).allMatch(at -> areSame(one.get(at), other.get(at)));
   }
 
   /** A serializer need not give the same bytes twice. */

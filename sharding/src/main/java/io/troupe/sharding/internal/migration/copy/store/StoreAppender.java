@@ -2,9 +2,8 @@ package io.troupe.sharding.internal.migration.copy.store;
 
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.migration.copy.core.Destination;
+import io.troupe.sharding.internal.migration.copy.core.Destination.Writing;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
-import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
-import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.Append;
@@ -19,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAccumulator;
-import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Writes events to the running store, so that their offsets keep their order across shards. It
@@ -61,9 +59,7 @@ final class StoreAppender implements Destination.Appender {
   private final NodeRun run;
   private final long source;
   private final boolean isImport;
-  private final OrderedTasks tasks;
-  private final Refusals refusals;
-  private final LongAdder written;
+  private final Writing writing;
   private final BatchPlan plan;
   private final List<Waiting> batch = new ArrayList<>();
   private final Map<String, Integer> shardsOfTags = new HashMap<>();
@@ -74,21 +70,12 @@ final class StoreAppender implements Destination.Appender {
   private long batchBytes;
   private boolean hasAskedShards;
 
-  StoreAppender(
-      StoreRecords store,
-      NodeRun run,
-      long source,
-      boolean isImport,
-      OrderedTasks tasks,
-      Refusals refusals,
-      LongAdder written) {
+  StoreAppender(StoreRecords store, NodeRun run, long source, boolean isImport, Writing writing) {
     this.store = store;
     this.run = run;
     this.source = source;
     this.isImport = isImport;
-    this.tasks = tasks;
-    this.refusals = refusals;
-    this.written = written;
+    this.writing = writing;
     this.plan = new BatchPlan(store, run, /* isKept= */ !isImport);
   }
 
@@ -129,12 +116,12 @@ final class StoreAppender implements Destination.Appender {
     if (!batch.isEmpty()) {
       writeBatch();
     }
-    tasks.awaitAll();
+    writing.tasks().awaitAll();
     plan.delete();
   }
 
   private void writeBatch() {
-    tasks.awaitAll();
+    writing.tasks().awaitAll();
     long[] times = plan.timesOf(batch.stream().map(Waiting::hash).toList(), this::unusedTime);
     reached.accumulate(times[times.length - 1]);
     Map<Integer, Parts> commands = new HashMap<>();
@@ -175,7 +162,7 @@ final class StoreAppender implements Destination.Appender {
 
   private void send(int shard, Parts parts) {
     List<CopiedEvents> built = parts.all.stream().map(CopiedEvents.Builder::build).toList();
-    tasks.add(List.of(shard), parts.bytes, () -> write(built));
+    writing.tasks().add(List.of(shard), parts.bytes, () -> write(built));
     parts.all.clear();
     parts.bytes = 0;
   }
@@ -185,16 +172,16 @@ final class StoreAppender implements Destination.Appender {
     Reply reply = store.tryWrite(idOf(parts.getFirst()), copyOf(source, parts));
     reached.accumulate(reply.getClock());
     if (!reply.hasRefused()) {
-      parts.forEach(part -> written.add(part.getAppend().getEventsCount()));
+      parts.forEach(part -> writing.events().add(part.getAppend().getEventsCount()));
       noteChanged(store, parts);
       return;
     }
     for (CopiedEvents part : parts) {
-      refusals.unlessRefused(
-          part.getAppend().getPersistenceId(),
+      writing.unlessRefused(
+          idOf(part),
           () -> {
             reached.accumulate(write(store, source, part));
-            written.add(part.getAppend().getEventsCount());
+            return part.getAppend().getEventsCount();
           });
     }
   }
@@ -216,8 +203,6 @@ final class StoreAppender implements Destination.Appender {
   }
 
   private static void noteChanged(StoreRecords store, List<CopiedEvents> parts) {
-    store
-        .onChanged()
-        .accept(parts.stream().map(it -> it.getAppend().getPersistenceId()).distinct().toList());
+    store.onChanged().accept(parts.stream().map(StoreAppender::idOf).distinct().toList());
   }
 }

@@ -5,10 +5,9 @@ import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.EntityStops;
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.migration.copy.core.Destination;
+import io.troupe.sharding.internal.migration.copy.core.Destination.Writing;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.ErasedIdException;
-import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
-import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Job;
@@ -309,13 +308,13 @@ public final class StoreDestination implements Destination {
   }
 
   @Override
-  public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
-    return new StoreAppender(store, run, source, isImport, tasks, refusals, written.events());
+  public Appender appender(Writing writing) {
+    return new StoreAppender(store, run, source, isImport, writing);
   }
 
   /** Snapshots come before deletions, so that an id can recover whenever the copy is killed. */
   @Override
-  public void finish(Entity entity, Written written) {
+  public void finish(Entity entity, Writing writing) {
     String id = entity.id();
     History history = entity.history();
     StagedId.Builder staged = entity.staged();
@@ -331,12 +330,12 @@ public final class StoreDestination implements Destination {
     }
     remembered.write(entity);
     if (staged.getIsSnapshotStoreRead()) {
-      replaceSnapshots(entity, written);
+      replaceSnapshots(entity, writing);
     } else {
       entity
           .snapshots()
           .filter(snapshot -> store.snapshotFrom(id, snapshot.getSequenceNr()).isEmpty())
-          .forEachOrdered(snapshot -> save(id, snapshot, written));
+          .forEachOrdered(snapshot -> save(id, snapshot, writing));
     }
     // The events that a file has for projections were written as all others.
     boolean hasKept = history.hasKeptAfter() && staged.getStored() <= history.getHighest();
@@ -346,7 +345,7 @@ public final class StoreDestination implements Destination {
             && history.getDeletedTo() > 0)) {
       deleteEvents(id, history.getDeletedTo());
     }
-    written.states().add(states.write(entity) ? 1 : 0);
+    writing.states().add(states.write(entity) ? 1 : 0);
   }
 
   private void deleteEvents(String id, long to) {
@@ -360,7 +359,7 @@ public final class StoreDestination implements Destination {
   }
 
   /** Leaves the id with the source's newest snapshot alone. */
-  private void replaceSnapshots(Entity entity, Written written) {
+  private void replaceSnapshots(Entity entity, Writing writing) {
     String id = entity.id();
     Optional<Snapshot> theirs = entity.snapshots().findFirst();
     if (theirs.isEmpty()
@@ -371,7 +370,7 @@ public final class StoreDestination implements Destination {
     if (ours.isPresent() && theirs.isPresent() && areSame(entity, ours.get(), theirs.get())) {
       return;
     }
-    theirs.ifPresent(snapshot -> save(id, snapshot, written));
+    theirs.ifPresent(snapshot -> save(id, snapshot, writing));
     long kept = entity.newestSnapshot();
     if (ours.isPresent() && kept > 0) {
       deleteSnapshots(id, 0, kept - 1);
@@ -389,12 +388,12 @@ public final class StoreDestination implements Destination {
             : objects.areSameSerialized(one.getState(), other.getState()));
   }
 
-  private void save(String id, Snapshot snapshot, Written written) {
+  private void save(String id, Snapshot snapshot, Writing writing) {
     store.change(
         id,
         Command.newBuilder()
             .setSaveSnapshot(SaveSnapshot.newBuilder().setPersistenceId(id).setSnapshot(snapshot)));
-    written.snapshots().increment();
+    writing.snapshots().increment();
   }
 
   private void deleteSnapshots(String id, long first, long last) {

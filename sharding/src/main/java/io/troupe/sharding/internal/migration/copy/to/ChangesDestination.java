@@ -1,9 +1,8 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
 import io.troupe.sharding.internal.migration.copy.core.Destination;
+import io.troupe.sharding.internal.migration.copy.core.Destination.Writing;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
-import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
-import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.migration.copy.core.Staging;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.node.job.RefusedIdException;
@@ -93,13 +92,13 @@ public final class ChangesDestination implements Destination {
   }
 
   @Override
-  public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
-    return plugins.appender(tasks, refusals, written);
+  public Appender appender(Writing writing) {
+    return plugins.appender(writing);
   }
 
   /** Snapshots come before deletions, so that an id can recover whenever the copy is killed. */
   @Override
-  public void finish(Entity entity, Written written) {
+  public void finish(Entity entity, Writing writing) {
     String id = entity.id();
     plugins.call(
         id,
@@ -113,7 +112,7 @@ public final class ChangesDestination implements Destination {
           }
           return true;
         });
-    plugins.saveState(entity, written);
+    plugins.saveState(entity, writing);
   }
 
   /** Older snapshots from before the cutover stay, as the store has only had the newest of them. */

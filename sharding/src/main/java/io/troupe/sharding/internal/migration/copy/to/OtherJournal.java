@@ -1,20 +1,24 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
 import io.troupe.sharding.internal.base.pekko.JournalClient;
+import io.troupe.sharding.internal.migration.copy.core.Destination;
+import io.troupe.sharding.internal.migration.copy.core.Destination.Writing;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.source.KnownJournal;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
+import io.troupe.sharding.internal.migration.tables.EventTable.NewEvent;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.IntStream;
+import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -27,6 +31,11 @@ import org.apache.pekko.persistence.journal.Tagged;
  */
 final class OtherJournal implements Targets.Journal {
   private static final String PLACEHOLDER = "deleted";
+  private static final int EVENTS_IN_WRITE = 100;
+  private static final int BYTES_IN_WRITE = 64 << 10;
+
+  /** A key that differs from an id with the same text. */
+  private record Tag(String name) {}
 
   private final JournalClient journal;
   private final StoredObjects objects;
@@ -50,11 +59,31 @@ final class OtherJournal implements Targets.Journal {
     }
   }
 
+  /**
+   * The journal orders events as they arrive. So events with a common id or tag are written one
+   * after the other.
+   */
+  static Destination.Appender appender(Writing writing, Targets.Writer writer) {
+    ObjLongConsumer<List<NewEvent>> addTask =
+        (batch, bytes) -> {
+          String id = batch.getFirst().id();
+          List<EventRecord> events = batch.stream().map(NewEvent::record).toList();
+          Set<Object> keys = new HashSet<>(Set.of(id));
+          events.forEach(it -> it.getEvent().getTagsList().forEach(tag -> keys.add(new Tag(tag))));
+          writing.tasks().add(keys, bytes, () -> writer.write(id, events, /* hasFailed= */ false));
+        };
+    return new BatchAppender(EVENTS_IN_WRITE, BYTES_IN_WRITE, OtherJournal::isNext, addTask);
+  }
+
+  /** Journals expect the numbers in one atomic write to have no gap. */
+  private static boolean isNext(NewEvent last, NewEvent next) {
+    return next.id().equals(last.id())
+        && Entity.numberOf(next.record()) == Entity.numberOf(last.record()) + 1;
+  }
+
   /** Returns what a recovery makes of an event. */
   private List<Object> replayOf(String id, EventRecord record) {
-    PersistentRepr event = objects.event(id, record);
-    return StoredObjects.orRefuse(
-        "event " + event.sequenceNr(), () -> journal.adaptForReading(event));
+    return objects.recovered(id, record, journal::adaptForReading);
   }
 
   @Override
@@ -85,9 +114,7 @@ final class OtherJournal implements Targets.Journal {
                 found.add(event.payload());
               }
             }));
-    return found.size() == wanted.size()
-        && IntStream.range(0, found.size())
-            .allMatch(at -> objects.areSame(wanted.get(at), found.get(at)));
+    return objects.areAllSame(wanted, found);
   }
 
   @Override

@@ -5,10 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.base.pekko.JournalClient;
 import io.troupe.sharding.internal.migration.copy.core.Destination;
+import io.troupe.sharding.internal.migration.copy.core.Destination.Writing;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
-import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.PluginCalls;
-import io.troupe.sharding.internal.migration.copy.core.Refusals;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorSystem;
 import org.jspecify.annotations.Nullable;
@@ -218,23 +216,14 @@ public final class PluginDestination implements Destination, AutoCloseable {
   }
 
   @Override
-  public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
+  public Appender appender(Writing writing) {
+    Targets.Writer writer =
+        (id, events, hasFailed) ->
+            writing.unlessRefused(
+                id, () -> call(id, again -> append(id, events, hasFailed || again)));
     return journal instanceof TableJournal tables
-        ? new TableAppender(
-            tables.tables(),
-            tasks,
-            refusals,
-            written.events(),
-            writer(refusals, written, /* hasFailed= */ true))
-        : new PluginAppender(tasks, writer(refusals, written, /* hasFailed= */ false));
-  }
-
-  private BiConsumer<String, List<EventRecord>> writer(
-      Refusals refusals, Written written, boolean hasFailed) {
-    return (id, events) ->
-        refusals.unlessRefused(
-            id,
-            () -> written.events().add(call(id, again -> append(id, events, hasFailed || again))));
+        ? tables.appender(writing, writer)
+        : OtherJournal.appender(writing, writer);
   }
 
   /** A write that has failed may be stored all the same. */
@@ -251,10 +240,10 @@ public final class PluginDestination implements Destination, AutoCloseable {
 
   /** Snapshots come before deletions, so that an id can recover whenever the copy is killed. */
   @Override
-  public void finish(Entity entity, Written written) {
+  public void finish(Entity entity, Writing writing) {
     call(entity.id(), again -> requireOwnRows(entity)); // this copy may have written such rows
     if (snapshots != null) {
-      written
+      writing
           .snapshots()
           .add(
               call(
@@ -274,15 +263,15 @@ public final class PluginDestination implements Destination, AutoCloseable {
             return snapshots != null && snapshots.deleteAfter(entity.id(), entity.newestSnapshot());
           });
     }
-    saveState(entity, written);
+    saveState(entity, writing);
   }
 
-  void saveState(Entity entity, Written written) {
+  void saveState(Entity entity, Writing writing) {
     entity
         .state()
         .filter(
             state -> call(entity.id(), again -> requireNonNull(states).save(entity.id(), state)))
-        .ifPresent(saved -> written.states().increment());
+        .ifPresent(saved -> writing.states().increment());
   }
 
   @Override

@@ -1,17 +1,20 @@
 package io.troupe.sharding.internal.migration.copy.to;
 
+import io.troupe.sharding.internal.migration.copy.core.Destination;
+import io.troupe.sharding.internal.migration.copy.core.Destination.Writing;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
 import io.troupe.sharding.internal.migration.tables.EventTable;
+import io.troupe.sharding.internal.migration.tables.EventTable.NewEvent;
 import io.troupe.sharding.internal.migration.tables.TablesOfKind;
 import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.History;
-import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.apache.pekko.persistence.PersistentRepr;
 
 /**
@@ -25,6 +28,9 @@ record TableJournal(
     boolean comparesWriters,
     Function<PersistentRepr, List<Object>> adapters)
     implements Targets.Journal {
+  private static final int EVENTS_IN_WRITE = 500;
+  private static final int BYTES_IN_WRITE = 1 << 20;
+
   /** A row that is marked as deleted may lie beyond the last event. */
   @Override
   public long highest(String id) {
@@ -34,37 +40,29 @@ record TableJournal(
   /** The bytes may differ if a copy through the plugin has brought the event. */
   @Override
   public boolean has(String id, EventRecord record) {
-    Event ours = record.getEvent();
-    List<Event> found = new ArrayList<>();
+    long number = Entity.numberOf(record);
+    List<EventRecord> found = new ArrayList<>();
     tables
         .reading(id)
         .read(
             id,
-            ours.getSequenceNr(),
-            ours.getSequenceNr(),
+            number,
+            number,
             (_, row, isDeleted) -> {
               if (!isDeleted && (!comparesWriters || row.getWriter().equals(record.getWriter()))) {
-                found.add(row.getEvent());
+                found.add(row);
               }
             });
     return found.stream()
         .anyMatch(theirs ->
-            objects.areSameSerialized(ours.getEvent(), theirs.getEvent())
-                || recoverAlike(id, ours, theirs));
+            objects.areSameSerialized(record.getEvent().getEvent(), theirs.getEvent().getEvent())
+                || recoverAlike(id, record, theirs));
   }
 
   /** {@code EventCopy} may have put an event through an adapter of the journal. */
-  private boolean recoverAlike(String id, Event ours, Event theirs) {
-    List<Object> one = recovered(id, ours);
-    List<Object> other = recovered(id, theirs);
-    return one.size() == other.size()
-        && IntStream.range(0, one.size())
-            .allMatch(at -> objects.areSame(one.get(at), other.get(at)));
-  }
-
-  private List<Object> recovered(String id, Event event) {
-    PersistentRepr stored = objects.event(id, EventRecord.newBuilder().setEvent(event).build());
-    return StoredObjects.orRefuse("event " + event.getSequenceNr(), () -> adapters.apply(stored));
+  private boolean recoverAlike(String id, EventRecord ours, EventRecord theirs) {
+    return objects.areAllSame(
+        objects.recovered(id, ours, adapters), objects.recovered(id, theirs, adapters));
   }
 
   @Override
@@ -78,9 +76,7 @@ record TableJournal(
 
   @Override
   public void append(String id, List<EventRecord> events) {
-    tables
-        .writing(id)
-        .append(events.stream().map(event -> new EventTable.NewEvent(id, event)).toList());
+    tables.writing(id).append(events.stream().map(event -> new NewEvent(id, event)).toList());
   }
 
   @Override
@@ -103,5 +99,39 @@ record TableJournal(
     if (count != expected) {
       throw new RefusedIdException("the journal has " + count + " events instead of " + expected);
     }
+  }
+
+  /**
+   * Writes the events of many ids to a table in one transaction. Events with a common tag must be
+   * written one after the other, so with a commit for each the copy would fall behind a busy store.
+   */
+  Destination.Appender appender(Writing writing, Targets.Writer alone) {
+    return new BatchAppender(
+        EVENTS_IN_WRITE,
+        BYTES_IN_WRITE,
+        (_, _) -> true,
+        (batch, bytes) ->
+            writing.tasks().add(List.of(tables), bytes, () -> write(batch, writing, alone)));
+  }
+
+  private void write(List<NewEvent> batch, Writing writing, Targets.Writer alone) {
+    Map<String, EventTable> ofIds = new HashMap<>();
+    Map<EventTable, List<NewEvent>> byTable = new HashMap<>();
+    for (NewEvent event : batch) {
+      Runnable assign =
+          () -> {
+            EventTable table = ofIds.computeIfAbsent(event.id(), tables::writing);
+            byTable.computeIfAbsent(table, _ -> new ArrayList<>()).add(event);
+          };
+      writing.refusals().unlessRefused(event.id(), assign);
+    }
+    byTable.forEach((table, events) -> {
+      try {
+        table.append(events);
+        writing.events().add(events.size());
+      } catch (IllegalStateException mayBeOfOneId) {
+        events.forEach(it -> alone.write(it.id(), List.of(it.record()), /* hasFailed= */ true));
+      }
+    });
   }
 }

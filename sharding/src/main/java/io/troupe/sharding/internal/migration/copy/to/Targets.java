@@ -15,6 +15,11 @@ import java.util.List;
 final class Targets {
   private Targets() {}
 
+  /** Writes events of one id, and refuses the id if that fails only for it. */
+  interface Writer {
+    void write(String id, List<EventRecord> events, boolean hasFailed);
+  }
+
   interface Journal {
     /** Returns the number after which the events of an id must be written. */
     long highest(String id);
