@@ -171,10 +171,10 @@ public final class RehearsalRun {
   private void listStoredIds(CopySource source, Consumer<String> each) {
     StoreRecords store = new StoreRecords(Blocking.await(StoreNode.get(system).shards().placed()));
     if (source.journal().isPresent()) {
-      store.listEvents(each);
+      store.eventIds().forEach(each);
     }
     if (source.stateStore().isPresent()) {
-      store.listStates(each);
+      store.stateIds().forEach(each);
     }
   }
 

@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.migration.copy.core;
 import io.troupe.sharding.internal.base.ScratchSpace;
 import io.troupe.sharding.internal.migration.export.RecordSink;
 import io.troupe.sharding.internal.migration.export.Scope;
-import io.troupe.sharding.internal.migration.source.TimeOffsets;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
@@ -13,12 +12,20 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
+import org.apache.pekko.persistence.query.TimeBasedUUID;
 
 /**
  * Keeps all that is to be copied in temporary files, so that nothing is written before all was
  * read. As a {@link RecordSink}, it takes the records of a file or of the store, in any order.
  */
 public final class Staging implements RecordSink, Closeable {
+  /** An offset of the class {@link TimeBasedUUID} counts ticks of 100 ns, from the year 1582. */
+  private static final long TICKS_IN_MILLI = 10_000;
+
+  private static final long TICKS_BEFORE_1970 = 0x01b21dd213814000L;
+
   private final Destination destination;
   private final Path directory;
   private final Spool spool;
@@ -58,6 +65,18 @@ public final class Staging implements RecordSink, Closeable {
     }
   }
 
+  /** Adds a tag and the order that a scan has found for an event. */
+  public void addPlace(String id, long number, String tag, Offset offset) {
+    long order =
+        switch (offset) {
+          case Sequence it -> it.value();
+          case TimeBasedUUID it -> it.value().timestamp() - TICKS_BEFORE_1970;
+          default -> 0;
+        };
+    StagedId.Builder row = StagedId.newBuilder().setId(id).addRowNumbers(number).addRowTags(tag);
+    ids.add(row.addRowOrders(Math.max(0, order)));
+  }
+
   /** Has the time of an event without an offset stand for one, in ticks of 100 ns. */
   public void orderByTime() {
     isOrderedByTime = true;
@@ -65,7 +84,7 @@ public final class Staging implements RecordSink, Closeable {
 
   long orderOf(EventRecord event) {
     return isOrderedByTime && event.getOffset() == 0
-        ? event.getEvent().getTimestamp() * TimeOffsets.TICKS_IN_MILLI
+        ? event.getEvent().getTimestamp() * TICKS_IN_MILLI
         : event.getOffset();
   }
 

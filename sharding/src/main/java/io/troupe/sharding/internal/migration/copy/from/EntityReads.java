@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.migration.source.EventTimes;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
 import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
+import io.troupe.sharding.internal.migration.tables.StateTable;
 import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.RefusedIdException;
@@ -272,12 +273,8 @@ public final class EntityReads {
 
   private void readState(StagedId.Builder staged) {
     if (tables.states().isPresent()) {
-      tables
-          .states()
-          .get()
-          .reading(staged.getId())
-          .read(staged.getId())
-          .ifPresent(state -> fragments.addState(staged, state));
+      StateTable table = tables.states().get().reading(staged.getId());
+      table.read(staged.getId()).ifPresent(state -> fragments.addState(staged, state));
       return;
     }
     GetObjectResult<Object> found = stateOf(staged.getId());

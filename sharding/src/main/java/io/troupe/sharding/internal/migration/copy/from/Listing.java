@@ -22,24 +22,18 @@ final class Listing implements Closeable {
   private final Refusals refusals;
   private final Consumer<String> leftOut;
   private final StagedIds ids;
+  private final Counter marked;
   private long offered;
-
-  /** Adds what is found out about ids to a listing, and reports the progress. */
-  record Marks(Listing listing, Counter counter) {
-    void add(String id, UnaryOperator<StagedId.Builder> mark) {
-      counter.count();
-      listing.add(mark.apply(StagedId.newBuilder().setId(id)));
-    }
-  }
 
   /**
    * @param leftOut gets the ids of other types
    */
-  Listing(Staging staging, TypeFilter types, Refusals refusals, Consumer<String> leftOut) {
+  Listing(Staging staging, TypeFilter types, Refusals refusals, Consumer<String> leftOut, Job job) {
     this.leftOut = leftOut;
     this.types = types;
     this.refusals = refusals;
     this.ids = staging.newIds();
+    this.marked = new Counter(job::report, "listing ids", 0);
   }
 
   StagedIds ids() {
@@ -49,6 +43,12 @@ final class Listing implements Closeable {
   /** Returns how often an id was offered, also one that was left out or refused. */
   long offered() {
     return offered;
+  }
+
+  /** Adds what is found out about an id, and reports the progress. */
+  void mark(String id, UnaryOperator<StagedId.Builder> mark) {
+    marked.count();
+    add(mark.apply(StagedId.newBuilder().setId(id)));
   }
 
   void add(StagedId.Builder found) {

@@ -11,7 +11,6 @@ import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
 import io.troupe.sharding.internal.migration.copy.store.CopyNotes;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.source.SourceIndex;
-import io.troupe.sharding.internal.migration.source.TimeOffsets;
 import io.troupe.sharding.internal.migration.tables.Collations;
 import io.troupe.sharding.internal.migration.tables.SnapshotTable;
 import io.troupe.sharding.internal.migration.tables.TablesOfKind;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 
@@ -35,6 +33,7 @@ public final class PluginSource {
   private final CopySource source;
   private final SourceIndex index;
   private final EntityReads reads;
+  private final TableReads tables;
   private final StoreRecords store;
   private final Staging staging;
   private final Refusals refusals;
@@ -58,6 +57,7 @@ public final class PluginSource {
     this.source = source;
     this.index = index;
     this.reads = reads;
+    this.tables = reads.tables();
     this.store = store;
     this.staging = staging;
     this.refusals = refusals;
@@ -75,11 +75,11 @@ public final class PluginSource {
    * @param changed empty for all ids; present only for a source whose tables are read
    */
   public List<String> stage(Optional<ChangedIds> changed) {
-    try (Listing listing = new Listing(staging, types, refusals, spellings::noteLeftOut);
+    try (Listing listing = new Listing(staging, types, refusals, spellings::noteLeftOut, job);
         OrderedTasks tasks = new OrderedTasks(store.pace())) {
-      Listing.Marks marks = new Listing.Marks(listing, new Counter(job::report, "listing ids", 0));
-      changed.ifPresent(ids -> list(ids, marks));
-      boolean listsSnapshots = changed.isPresent() || listAll(listing, marks);
+
+      changed.ifPresent(ids -> list(ids, listing));
+      boolean listsSnapshots = changed.isPresent() || listAll(listing);
       spellings.checkTypes();
       Counter done = new Counter(job::report, "reading ids", 0);
       listing
@@ -94,7 +94,7 @@ public final class PluginSource {
     } catch (IOException e) {
       throw staging.spool().noRoom(e);
     }
-    if (reads.tables().events().isEmpty() || !types.isAll()) {
+    if (tables.events().isEmpty() || !types.isAll()) {
       scan();
     }
     warnings.addAll(notes.requireNoSharedTag());
@@ -117,16 +117,9 @@ public final class PluginSource {
           done.count();
           notePlace(id, number, tag, offset);
           hasOrderings[0] |= offset instanceof Sequence;
-          long order = offset instanceof Sequence it ? it.value() : TimeOffsets.ticksOf(offset);
-          if (reads.tables().events().isEmpty() && !refusals.has(id) && types.includes(id)) {
-            staging
-                .ids()
-                .add(
-                    StagedId.newBuilder()
-                        .setId(id)
-                        .addRowNumbers(number)
-                        .addRowOrders(Math.max(0, order))
-                        .addRowTags(tag));
+
+          if (tables.events().isEmpty() && !refusals.has(id) && types.includes(id)) {
+            staging.addPlace(id, number, tag, offset);
           }
         });
     if (!hasOrderings[0]) {
@@ -139,37 +132,36 @@ public final class PluginSource {
     tags.add(tag, types.includes(id));
   }
 
-  private static void list(ChangedIds changed, Listing.Marks marks) {
+  private static void list(ChangedIds changed, Listing listing) {
     changed
         .histories()
         .forEach((id, from) ->
-            marks.add(
+            listing.mark(
                 id,
                 it ->
                     it.setHasSnapshotInSource(true)
                         .setHasEventsInDestination(true)
                         .setReadFrom(from)));
-    changed.states().forEach(id -> marks.add(id, it -> it.setHasStateInSource(true)));
+    changed.states().forEach(id -> listing.mark(id, it -> it.setHasStateInSource(true)));
   }
 
   /** Returns whether the ids with snapshots are among the listed ones. */
-  private boolean listAll(Listing listing, Listing.Marks marks) {
+  private boolean listAll(Listing listing) {
     for (String id : source.ids()) {
-      marks.add(id, it -> it.setHasEventsInSource(true).setHasSnapshotInSource(true));
-      marks.add(id, it -> index.knowsTags() ? it : it.setHasStateInSource(true));
+      listing.mark(id, it -> it.setHasEventsInSource(true).setHasSnapshotInSource(true));
+      listing.mark(id, it -> index.knowsTags() ? it : it.setHasStateInSource(true));
     }
     CleanedTypes cleaned = new CleanedTypes(index.knowsTags() && notes.movesTypeByType());
-    boolean hasStates = listStates(listing, marks, cleaned);
+    boolean hasStates = listStates(listing, cleaned);
     // A scan would mix the rows of ids that the table takes for one.
     if (collations.eventIds().isPresent()
-        || !reads.tables().scanEvents(types, job, this::notePlace, listing::add)) {
+        || !tables.scanEvents(types, job, this::notePlace, listing)) {
       index.listEvents((id, highest) ->
-          marks.add(id, it -> it.setHasEventsInSource(true).setListedHighest(highest)));
+          listing.mark(id, it -> it.setHasEventsInSource(true).setListedHighest(highest)));
     }
     boolean listsSnapshots =
-        (reads.tables().events().isPresent()
-                && reads.tables().scanSnapshots(types, job, listing::add))
-            || index.listSnapshots(id -> marks.add(id, it -> it.setHasSnapshotInSource(true)));
+        (tables.events().isPresent() && tables.scanSnapshots(types, job, listing))
+            || index.listSnapshots(id -> listing.mark(id, it -> it.setHasSnapshotInSource(true)));
     types.requireAllMet();
     if (listing.offered() == 0) { // it may be the wrong database, so it deletes nothing
       if (store.isMirror()) {
@@ -179,23 +171,22 @@ public final class PluginSource {
       return listsSnapshots;
     }
     if (source.journal().isPresent()) {
-      store.listEvents(id -> marks.add(id, it -> it.setHasEventsInDestination(true)));
+      store.eventIds().forEach(id -> listing.mark(id, it -> it.setHasEventsInDestination(true)));
     }
     if ((hasStates || store.isMirror()) && source.stateStore().isPresent()) {
-      store.listStates(id -> {
-        if (types.includes(id) && !cleaned.keeps(id)) {
-          marks.add(id, it -> it.setHasStateInDestination(true));
-        }
-      });
+      store
+          .stateIds()
+          .filter(id -> types.includes(id) && !cleaned.keeps(id))
+          .forEach(id -> listing.mark(id, it -> it.setHasStateInDestination(true)));
       warnings.addAll(cleaned.warnings());
-    } else if (source.stateStore().isPresent() && hasStatesHere()) {
+    } else if (source.stateStore().isPresent() && store.stateIds().anyMatch(types::includes)) {
       warnings.add("the state store lists no state, so none was deleted here: check its settings");
     }
     return listsSnapshots;
   }
 
   /** Lists the durable states of the source, and returns whether it may have any. */
-  private boolean listStates(Listing listing, Listing.Marks marks, CleanedTypes cleaned) {
+  private boolean listStates(Listing listing, CleanedTypes cleaned) {
     long before = listing.offered();
     SharedTags shared = new SharedTags(types);
     TagSpellings spelled = new TagSpellings(collations.stateTags());
@@ -203,19 +194,13 @@ public final class PluginSource {
       shared.add(id, tag);
       spelled.add(tag, types.includes(id));
       cleaned.noteInSource(id);
-      marks.add(
+      listing.mark(
           id, it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp));
     });
     warnings.addAll(shared.requireNone());
     warnings.addAll(spelled.requireOneOfEach());
-    reads.tables().scanStates(types, job, listing::add);
+    tables.scanStates(types, job, listing);
     return listing.offered() > before || (!index.knowsTags() && !source.ids().isEmpty());
-  }
-
-  private boolean hasStatesHere() {
-    AtomicBoolean hasAny = new AtomicBoolean();
-    store.listStates(id -> hasAny.compareAndSet(false, types.includes(id)));
-    return hasAny.get();
   }
 
   private StagedId whatToRead(StagedId.Builder found, boolean listsSnapshots) {
@@ -253,7 +238,7 @@ public final class PluginSource {
   /** A table without any snapshot of a type may be the wrong one, or may have been cleaned. */
   private void requireSnapshotKept(StagedId.Builder staged) {
     String id = staged.getId();
-    Optional<TablesOfKind<SnapshotTable>> table = reads.tables().snapshots();
+    Optional<TablesOfKind<SnapshotTable>> table = tables.snapshots();
     if (table.isPresent()
         && !staged.getIsNew()
         && staged.getHistory().getDeletedTo() > 0

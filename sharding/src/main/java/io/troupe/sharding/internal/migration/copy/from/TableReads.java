@@ -45,59 +45,48 @@ record TableReads(
     return tables.map(TablesOfKind::all).filter(all -> all.size() == 1).map(List::getFirst);
   }
 
-  /** Passes on each id with its history, or returns false. */
-  boolean scanEvents(
-      TypeFilter types, Job job, PlaceListener places, Consumer<StagedId.Builder> each) {
-    single(events)
-        .ifPresent(table -> {
-          Counter done = new Counter(job::report, "reading events", 0);
-          Consumer<Rows> end =
-              rows ->
-                  each.accept(
-                      unlessUnfit(
-                              rows.id,
-                              it ->
-                                  rows.addTo(
-                                      it,
-                                      new Bounds(
-                                          rows.pages.first(), rows.pages.last(), rows.highest)))
-                          .setHasEventsInSource(true));
-          Deque<Rows> open = new ArrayDeque<>();
-          table.readAll(
-              types.beginnings(),
-              (id, event, isDeleted) -> {
-                done.count();
-                if (!open.isEmpty() && !open.element().id.equals(id)) {
-                  end.accept(open.remove());
-                }
-                if (open.isEmpty() && types.includes(id)) {
-                  open.add(new Rows(id, fragments, it -> table.place(id, it, places)));
-                }
-                open.forEach(rows -> rows.add(event, isDeleted));
-              });
-          open.forEach(end);
+  /** Lists each id with its history, or returns false. */
+  boolean scanEvents(TypeFilter types, Job job, PlaceListener places, Listing listing) {
+    EventTable table = single(events).orElse(null);
+    if (table == null) {
+      return false;
+    }
+    Counter done = new Counter(job::report, "reading events", 0);
+    Deque<Rows> open = new ArrayDeque<>();
+    table.readAll(
+        types.beginnings(),
+        (id, event, isDeleted) -> {
+          done.count();
+          if (!open.isEmpty() && !open.element().id.equals(id)) {
+            listing.add(open.remove().whole());
+          }
+          if (open.isEmpty() && types.includes(id)) {
+            open.add(new Rows(id, table, places, fragments));
+          }
+          open.forEach(rows -> rows.add(event, isDeleted));
         });
-    return single(events).isPresent();
+    open.forEach(rows -> listing.add(rows.whole()));
+    return true;
   }
 
-  /** Passes on each id with its newest snapshot, or returns false. Call it after the events. */
-  boolean scanSnapshots(TypeFilter types, Job job, Consumer<StagedId.Builder> each) {
-    single(snapshots)
-        .ifPresent(table -> {
-          Counter done = new Counter(job::report, "reading snapshots", 0);
-          table.readNewest(
-              types.beginnings(),
-              (id, snapshot) -> {
-                done.count();
-                each.accept(
-                    unlessUnfit(id, it -> fragments.addSnapshot(it, snapshot))
-                        .setHasSnapshotInSource(true));
-              });
+  /** Lists each id with its newest snapshot, or returns false. Call it after the events. */
+  boolean scanSnapshots(TypeFilter types, Job job, Listing listing) {
+    SnapshotTable table = single(snapshots).orElse(null);
+    if (table == null) {
+      return false;
+    }
+    Counter done = new Counter(job::report, "reading snapshots", 0);
+    table.readNewest(
+        types.beginnings(),
+        (id, snapshot) -> {
+          done.count();
+          StagedId.Builder staged = unlessUnfit(id, it -> fragments.addSnapshot(it, snapshot));
+          listing.add(staged.setHasSnapshotInSource(true));
         });
-    return single(snapshots).isPresent();
+    return true;
   }
 
-  void scanStates(TypeFilter types, Job job, Consumer<StagedId.Builder> each) {
+  void scanStates(TypeFilter types, Job job, Listing listing) {
     single(states)
         .ifPresent(table -> {
           Counter done = new Counter(job::report, "reading states", 0);
@@ -105,7 +94,7 @@ record TableReads(
               types.beginnings(),
               (id, state) -> {
                 done.count();
-                each.accept(
+                listing.add(
                     unlessUnfit(id, it -> fragments.addState(it, state)).setHasStateInSource(true));
               });
         });
@@ -125,7 +114,7 @@ record TableReads(
   void readHistory(StagedId.Builder staged, long from, PlaceListener places) {
     String id = staged.getId();
     EventTable table = events.orElseThrow().reading(id);
-    Rows rows = new Rows(id, fragments, it -> table.place(id, it, places));
+    Rows rows = new Rows(id, table, places, fragments);
     rows.addTo(
         staged,
         table.read(id, from, Long.MAX_VALUE, (_, event, isDeleted) -> rows.add(event, isDeleted)));
@@ -140,10 +129,10 @@ record TableReads(
     private long highest;
     private @Nullable RefusedIdException unfit;
 
-    private Rows(String id, Fragments fragments, Consumer<EventRecord> onEvent) {
+    private Rows(String id, EventTable table, PlaceListener places, Fragments fragments) {
       this.id = id;
       this.fragments = fragments;
-      this.onEvent = onEvent;
+      this.onEvent = event -> table.place(id, event, places);
       this.pages = new EventPages(fragments.spool());
     }
 
@@ -161,6 +150,12 @@ record TableReads(
       } catch (RefusedIdException e) {
         unfit = e;
       }
+    }
+
+    /** Returns the id with its history, once all its rows are added. */
+    private StagedId.Builder whole() {
+      Bounds bounds = new Bounds(pages.first(), pages.last(), highest);
+      return unlessUnfit(id, it -> addTo(it, bounds)).setHasEventsInSource(true);
     }
 
     private void addTo(StagedId.Builder staged, Bounds bounds) {

@@ -121,27 +121,19 @@ public record StoreRecords(
         .map(StateStorage::parse);
   }
 
-  /** Lists the ids that have or had events. */
-  public void listEvents(Consumer<String> each) {
-    eventIds().forEach(each);
-  }
-
-  /** Lists the ids of the states that are not deleted. */
-  public void listStates(Consumer<String> each) {
-    stateIds().forEach(each);
-  }
-
-  /** Returns whether either list has an id. */
+  /** Returns whether {@link #eventIds} or {@link #stateIds} has an id. */
   public boolean hasAnyId() {
     return eventIds().findAny().isPresent() || stateIds().findAny().isPresent();
   }
 
-  private Stream<String> eventIds() {
+  /** Lists the ids that have or had events. */
+  public Stream<String> eventIds() {
     return list(last -> Query.newBuilder().setIds(ReadIds.newBuilder().setAfter(last.getNumber())))
         .map(Item::getPersistenceId);
   }
 
-  private Stream<String> stateIds() {
+  /** Lists the ids of the states that are not deleted. */
+  public Stream<String> stateIds() {
     return list(last ->
             Query.newBuilder()
                 .setStateIds(ReadStateIds.newBuilder().setFrom(last.getPersistenceId() + '\0')))
