@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -95,8 +96,7 @@ public final class Collation {
    * @param bounds at most {@link #BATCH}
    */
   public void divide(List<String> names, List<String> bounds, ObjIntConsumer<String> each) {
-    for (int from = 0; from < names.size(); from += BATCH) {
-      List<String> batch = names.subList(from, Math.min(names.size(), from + BATCH));
+    for (List<String> batch : names.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       int passed = 0;
       for (Set<String> same :
           sort(Stream.concat(bounds.stream(), batch.stream()).distinct().toList())) {

@@ -3,10 +3,13 @@ package io.troupe.sharding.internal.migration.tables;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs transactions on the database of another plugin. Thread-safe; all methods block. */
@@ -29,7 +32,7 @@ final class Database implements AutoCloseable {
   /** The kinds of transaction. */
   enum Mode {
     READ,
-    /** Sees the tables as they are at one moment. */
+    /** Sees the tables as they are at one moment. Only if {@link #isServed}. */
     SNAPSHOT,
     WRITE,
     /** Writes in a round of a migration, whose last commit waits for the disk. */
@@ -101,13 +104,15 @@ final class Database implements AutoCloseable {
     guard = check;
   }
 
-  /** Runs queries that see the tables as they are at one moment. Only if {@link #isServed}. */
-  void readAtOneMoment(Consumer<Transaction> work) {
-    guarded(Mode.SNAPSHOT, work);
-  }
-
   void read(Consumer<Transaction> work) {
     guarded(Mode.READ, work);
+  }
+
+  /** Returns what some queries give. */
+  <T> T fetch(Mode mode, Function<Transaction, T> work) {
+    List<T> found = new ArrayList<>();
+    guarded(mode, transaction -> found.add(work.apply(transaction)));
+    return found.getFirst();
   }
 
   void write(Consumer<Transaction> work) {

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.migration.tables;
 
 import io.troupe.sharding.internal.base.OwnStates;
+import io.troupe.sharding.internal.migration.tables.Database.Mode;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.persistence.query.Offset;
 import org.jspecify.annotations.Nullable;
@@ -82,11 +84,11 @@ public abstract class EventTable extends IdTable {
   }
 
   /** Reads all of an event but its number, its tags and its offset, from the sixth column on. */
-  void readContent(Transaction transaction, Transaction.Row row, EventRecord.Builder record) {
+  void readContent(Transaction.Row row, EventRecord.Builder record) {
     Event.Builder event = record.setWriter(row.text(6)).getEventBuilder();
     event.setTimestamp(Math.max(0, row.number(7))).setManifest(row.text(8));
-    table.object(transaction, row, "event", 9).ifPresent(event::setEvent);
-    table.object(transaction, row, "meta", 13).ifPresent(event::setMetadata);
+    table.object(row, "event", 9).ifPresent(event::setEvent);
+    table.object(row, "meta", 13).ifPresent(event::setMetadata);
   }
 
   /** Returns the values of the columns that the current schemas of JDBC and R2DBC have alike. */
@@ -96,17 +98,16 @@ public abstract class EventTable extends IdTable {
     if (event.hasMetadata()) {
       row.putAll(Table.valuesOf("meta", event.getMetadata()));
     }
-    row.putAll(
-        Map.of(
-            "persistenceId",
-            added.id(),
-            "sequenceNumber",
-            event.getSequenceNr(),
-            "deleted",
-            isDeleted));
+    row.putAll(placeOf(added, isDeleted));
     row.putAll(
         Map.of("writer", added.record().getWriter(), "adapterManifest", event.getManifest()));
     return row;
+  }
+
+  /** Returns the values of the columns that all schemas have. */
+  static Map<String, Object> placeOf(NewEvent added, boolean isDeleted) {
+    long number = added.record().getEvent().getSequenceNr();
+    return Map.of("persistenceId", added.id(), "sequenceNumber", number, "deleted", isDeleted);
   }
 
   /** Lists each id with its highest number, or with 0 if its first row is gone. */
@@ -118,9 +119,7 @@ public abstract class EventTable extends IdTable {
   }
 
   public Bounds bounds(String id) {
-    List<Bounds> found = new ArrayList<>();
-    table.database().read(transaction -> found.add(bounds(transaction, id)));
-    return found.getFirst();
+    return table.database().fetch(Mode.READ, transaction -> bounds(transaction, id));
   }
 
   private Bounds bounds(Transaction transaction, String id) {
@@ -145,48 +144,34 @@ public abstract class EventTable extends IdTable {
 
   /** Reads all ids that have one of some beginnings, in one scan and as they are at one moment. */
   public void readAll(List<String> beginnings, RowListener each) {
-    table
-        .database()
-        .readAtOneMoment(transaction ->
-            read(
-                transaction,
-                Table.idBeginsWithOneOf(beginnings.size()),
-                each,
-                beginnings.toArray()));
+    JoinedRows rows = new JoinedRows(each);
+    table.queryPayloads(
+        select(Table.idBeginsWithOneOf(beginnings.size())), rows::add, beginnings.toArray());
+    rows.endEvent();
   }
 
   /** Reads the rows of an id between inclusive bounds, and returns its bounds at that moment. */
   public Bounds read(String id, long from, long to, RowListener each) {
-    List<Bounds> found = new ArrayList<>();
-    table
-        .database()
-        .readAtOneMoment(transaction -> {
-          found.add(bounds(transaction, id));
-          read(
-              transaction,
-              "e.{persistenceId} = ? AND e.{sequenceNumber} BETWEEN ? AND ?",
-              each,
-              id,
-              from,
-              to);
-        });
-    return found.getFirst();
+    String query = select("e.{persistenceId} = ? AND e.{sequenceNumber} BETWEEN ? AND ?");
+    Function<Transaction, Bounds> read =
+        transaction -> {
+          Bounds bounds = bounds(transaction, id);
+          JoinedRows rows = new JoinedRows(each);
+          transaction.query(table.sql(query), rows::add, id, from, to);
+          rows.endEvent();
+          return bounds;
+        };
+    return table.database().fetch(Mode.SNAPSHOT, read);
   }
 
-  private void read(Transaction transaction, String condition, RowListener each, Object... values) {
-    JoinedRows rows = new JoinedRows(transaction, each);
-    transaction.query(
-        table.sql(
-            "SELECT e.{persistenceId}, e.{sequenceNumber}, %s, e.{deleted}, e.{ordering}, %s FROM {table} e %s WHERE %s ORDER BY 1, 2"
-                .formatted(tagColumn(), contentColumns(), tagJoin(), condition)),
-        rows::add,
-        values);
-    rows.endEvent();
+  private String select(String condition) {
+    return "SELECT e.{persistenceId}, e.{sequenceNumber}, %s, e.{deleted}, e.{ordering}, %s FROM {table} e %s WHERE %s ORDER BY 1, 2"
+        .formatted(tagColumn(), contentColumns(), tagJoin(), condition);
   }
 
   /** Writes events with their tags, all or none. */
   public void append(List<NewEvent> events) {
-    table.database().write(transaction -> insert(transaction, events, /* isDeleted= */ false));
+    table.write(transaction -> insert(transaction, events, /* isDeleted= */ false));
   }
 
   /**
@@ -196,22 +181,20 @@ public abstract class EventTable extends IdTable {
   public void deleteTo(String id, long number) {
     Table target = target(id);
     String rows = " WHERE {persistenceId} = ? AND {sequenceNumber}";
-    table
-        .database()
-        .write(transaction -> {
-          Bounds bounds = bounds(transaction, id);
-          if ((bounds.first() > 0 && bounds.first() <= number) || bounds.highest() < number) {
-            transaction.update(target.sql("DELETE FROM {table}" + rows + " < ?"), id, number);
-            transaction.update(
-                target.sql("UPDATE {table} SET {deleted} = TRUE" + rows + " = ?"), id, number);
-          }
-          useUpTo(transaction, id, number);
-        });
+    table.write(transaction -> {
+      Bounds bounds = bounds(transaction, id);
+      if ((bounds.first() > 0 && bounds.first() <= number) || bounds.highest() < number) {
+        transaction.update(target.sql("DELETE FROM {table}" + rows + " < ?"), id, number);
+        transaction.update(
+            target.sql("UPDATE {table} SET {deleted} = TRUE" + rows + " = ?"), id, number);
+      }
+      useUpTo(transaction, id, number);
+    });
   }
 
   /** Has the numbers of an id go on after one, by an empty row that is marked as deleted. */
   public void useUpTo(String id, long number) {
-    table.database().write(transaction -> useUpTo(transaction, id, number));
+    table.write(transaction -> useUpTo(transaction, id, number));
   }
 
   private void useUpTo(Transaction transaction, String id, long number) {
@@ -228,14 +211,13 @@ public abstract class EventTable extends IdTable {
 
   /** Makes one event of the rows that the join gives for its tags. */
   private final class JoinedRows {
-    private final Transaction transaction;
+
     private final RowListener each;
     private final EventRecord.Builder record = EventRecord.newBuilder();
     private @Nullable String id;
     private boolean isDeleted;
 
-    private JoinedRows(Transaction transaction, RowListener each) {
-      this.transaction = transaction;
+    private JoinedRows(RowListener each) {
       this.each = each;
     }
 
@@ -250,7 +232,7 @@ public abstract class EventTable extends IdTable {
             .getEventBuilder()
             .setSequenceNr(row.number(2));
         if (!isDeleted) {
-          readContent(transaction, row, record);
+          readContent(row, record);
         }
       }
       record.getEventBuilder().addAllTags(tagsIn(row.text(3)));

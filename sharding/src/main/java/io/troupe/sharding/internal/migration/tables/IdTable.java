@@ -39,5 +39,7 @@ public abstract class IdTable {
   }
 
   /** Returns the tables that have its rows. */
-  abstract List<Watched> watched();
+  List<Watched> watched() {
+    return List.of(target("").watchedBy("sequenceNumber"));
+  }
 }

@@ -89,19 +89,15 @@ final class JdbcEventTable extends OrderedEventTable {
       rows.add(rowOf(each, isDeleted));
       rows.getLast().put("writeTimestamp", event.getTimestamp());
       for (String tag : Set.copyOf(event.getTagsList())) {
-        ofTags.add(new TreeMap<>(Map.of("tag", tag)));
+        SortedMap<String, Object> row = new TreeMap<>(Map.of("tag", tag));
         if (key != TagKey.NUMBER) {
-          ofTags
-              .getLast()
-              .put(
-                  "eventId",
-                  new Table.Expression(ordering, List.of(each.id(), event.getSequenceNr())));
+          row.put(
+              "eventId", new Table.Expression(ordering, List.of(each.id(), event.getSequenceNr())));
         }
         if (key != TagKey.ORDERING) {
-          ofTags
-              .getLast()
-              .putAll(Map.of("persistenceId", each.id(), "sequenceNumber", event.getSequenceNr()));
+          row.putAll(Map.of("persistenceId", each.id(), "sequenceNumber", event.getSequenceNr()));
         }
+        ofTags.add(row);
       }
     }
     table.insert(transaction, rows);

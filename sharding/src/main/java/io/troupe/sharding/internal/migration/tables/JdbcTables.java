@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.migration.tables;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.internal.migration.tables.JdbcEventTable.TagKey;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -92,23 +93,18 @@ final class JdbcTables implements PluginTables {
   }
 
   /** A table whose primary key has the sequence number has no index of the orderings. */
-  private JdbcEventTable.TagKey tagKey() {
+  private TagKey tagKey() {
     Config tags = plugin.getConfig("tables.event_tag");
     if (!tags.hasPath("legacy-tag-key")) {
-      return JdbcEventTable.TagKey.ORDERING;
+      return TagKey.ORDERING;
     } else if (!tags.getBoolean("legacy-tag-key")) {
-      return JdbcEventTable.TagKey.NUMBER;
+      return TagKey.NUMBER;
     }
-    boolean[] hasNumbers = {false};
-    database.read(transaction ->
-        hasNumbers[0] =
-            transaction.isInPrimaryKey(
-                schemaOf(tags),
-                tags.getString("tableName"),
-                tags.getString("columnNames.sequenceNumber")));
-    return hasNumbers[0]
-        ? JdbcEventTable.TagKey.NUMBER_AND_ORDERING
-        : JdbcEventTable.TagKey.ORDERING_AND_NUMBER;
+    String name = tags.getString("tableName");
+    String number = tags.getString("columnNames.sequenceNumber");
+    return database.fetch(Database.Mode.READ, it -> it.isInPrimaryKey(schemaOf(tags), name, number))
+        ? TagKey.NUMBER_AND_ORDERING
+        : TagKey.ORDERING_AND_NUMBER;
   }
 
   @Override

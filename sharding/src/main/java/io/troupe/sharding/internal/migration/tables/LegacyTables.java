@@ -48,21 +48,16 @@ final class LegacyTables {
     }
 
     @Override
-    List<Watched> watched() {
-      return List.of(table.watchedBy("sequenceNumber"));
-    }
-
-    @Override
     String contentColumns() {
       return table.payloadColumn("message");
     }
 
     /** A message that is not Pekko's leaves the event without a payload, which refuses its id. */
     @Override
-    void readContent(Transaction transaction, Transaction.Row row, EventRecord.Builder record) {
+    void readContent(Transaction.Row row, EventRecord.Builder record) {
       try {
         LegacyMessage message =
-            LegacyMessage.parseFrom(table.payload(transaction, row, "message", 6));
+            LegacyMessage.parseFrom(table.payload(row, "message", 6));
         Event.Builder event = record.setWriter(message.getWriter()).getEventBuilder();
         event.setTimestamp(Math.max(0, message.getTimestamp())).setManifest(message.getManifest());
         if (message.hasEvent()) {
@@ -108,17 +103,8 @@ final class LegacyTables {
       if (event.hasMetadata()) {
         message.setMetadata(payload(event.getMetadata()));
       }
-      SortedMap<String, Object> row =
-          new TreeMap<>(
-              Map.of(
-                  "persistenceId",
-                  added.id(),
-                  "sequenceNumber",
-                  event.getSequenceNr(),
-                  "deleted",
-                  isDeleted,
-                  "message",
-                  message.build().toByteArray()));
+      SortedMap<String, Object> row = new TreeMap<>(placeOf(added, isDeleted));
+      row.put("message", message.build().toByteArray());
       if (event.getTagsCount() > 0) {
         row.put("tags", String.join(separator, event.getTagsList()));
       }
@@ -139,8 +125,8 @@ final class LegacyTables {
 
     /** Pekko reads the name of a class of Akka as that of its own. */
     @Override
-    void readContent(Transaction transaction, Transaction.Row row, Snapshot.Builder snapshot) {
-      ByteString bytes = table.payload(transaction, row, "snapshot", 4);
+    void readContent(Transaction.Row row, Snapshot.Builder snapshot) {
+      ByteString bytes = table.payload(row, "snapshot", 4);
       ByteBuffer head = bytes.asReadOnlyByteBuffer().slice().order(ByteOrder.LITTLE_ENDIAN);
       int end = bytes.size() < 2 * Integer.BYTES ? 0 : Integer.BYTES + head.getInt();
       if (end >= 2 * Integer.BYTES && end <= bytes.size()) {

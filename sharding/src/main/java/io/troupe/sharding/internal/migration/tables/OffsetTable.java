@@ -111,19 +111,13 @@ public final class OffsetTable {
     String sql =
         "UPDATE {table} SET {current_offset} = ? WHERE {projection_name} = ? AND {projection_key} ="
             + " ? AND {current_offset} = ?";
-    table
-        .database()
-        .write(transaction -> {
-          if (transaction.update(
-                  table.sql(sql),
-                  Long.toString(offset),
-                  worker.projection(),
-                  worker.key(),
-                  Long.toString(worker.offset()))
-              == 0) {
-            throw new IllegalStateException(
-                "the worker " + Printable.of(worker.name()) + " still stores offsets");
-          }
-        });
+    table.write(transaction -> {
+      String from = Long.toString(worker.offset());
+      Object[] values = {Long.toString(offset), worker.projection(), worker.key(), from};
+      if (transaction.update(table.sql(sql), values) == 0) {
+        throw new IllegalStateException(
+            "the worker " + Printable.of(worker.name()) + " still stores offsets");
+      }
+    });
   }
 }

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.migration.tables;
 
 import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
+import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -46,12 +47,8 @@ public abstract class OrderedEventTable extends EventTable {
 
   @Override
   public void place(String id, EventRecord event, PlaceListener each) {
-    place(
-        id,
-        event.getEvent().getSequenceNr(),
-        event.getEvent().getTagsList(),
-        event.getOffset(),
-        each);
+    Event stored = event.getEvent();
+    place(id, stored.getSequenceNr(), stored.getTagsList(), event.getOffset(), each);
   }
 
   private static void place(

@@ -5,8 +5,10 @@ import io.troupe.sharding.internal.migration.tables.EventTable.PlaceListener;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.apache.pekko.persistence.query.Offset;
 
 /** The table of events of {@code pekko-persistence-r2dbc}. Its order is that of its timestamps. */
@@ -48,11 +50,6 @@ final class R2dbcEventTable extends EventTable {
     return tables.tableOf(id);
   }
 
-  @Override
-  List<Watched> watched() {
-    return List.of(target("").watchedBy("sequenceNumber"));
-  }
-
   /** Gives the events in any order, each with the offset that a query by slices gives it. */
   @Override
   public void scan(long after, PlaceListener each) {
@@ -74,14 +71,11 @@ final class R2dbcEventTable extends EventTable {
 
   @Override
   void insert(Transaction transaction, List<NewEvent> events, boolean isDeleted) {
-    target("")
-        .insert(
-            transaction,
-            events.stream()
-                .map(it ->
-                    R2dbcTables.stamped(
-                        tables.completed(it.id(), "event", rowOf(it, isDeleted)),
-                        it.record().getEvent().getTagsList()))
-                .toList());
+    List<SortedMap<String, Object>> rows = new ArrayList<>();
+    for (NewEvent it : events) {
+      SortedMap<String, Object> row = tables.completed(it.id(), "event", rowOf(it, isDeleted));
+      rows.add(R2dbcTables.stamped(row, it.record().getEvent().getTagsList()));
+    }
+    target("").insert(transaction, rows);
   }
 }

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.migration.tables;
 
 import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
 import io.troupe.sharding.internal.proto.store.Slices;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -88,9 +87,9 @@ public final class SliceOffsetTable {
   }
 
   private List<String> texts(String query, Object... values) {
-    List<String> found = new ArrayList<>();
-    timestamps.query(query, row -> found.add(row.text(1)), values);
-    return found;
+    return timestamps
+        .database()
+        .fetch(Database.Mode.READ, it -> it.texts(timestamps.sql(query), values));
   }
 
   /**
@@ -125,21 +124,19 @@ public final class SliceOffsetTable {
    * @param offset 0 to have it begin at the beginning
    */
   public void moveIn(Worker worker, long offset) {
-    timestamps
-        .database()
-        .write(transaction -> {
-          rename(transaction, worker, worker.projection(), ASIDE + worker.projection());
-          if (offset > 0) {
-            transaction.update(
-                others.sql(
-                    "INSERT INTO {table} (projection_name, projection_key, current_offset,"
-                        + " manifest, mergeable, last_updated) VALUES (?, ?, ?, 'SEQ', FALSE, ?)"),
-                worker.projection(),
-                worker.key(),
-                Long.toString(offset),
-                System.currentTimeMillis());
-          }
-        });
+    timestamps.write(transaction -> {
+      rename(transaction, worker, worker.projection(), ASIDE + worker.projection());
+      if (offset > 0) {
+        transaction.update(
+            others.sql(
+                "INSERT INTO {table} (projection_name, projection_key, current_offset,"
+                    + " manifest, mergeable, last_updated) VALUES (?, ?, ?, 'SEQ', FALSE, ?)"),
+            worker.projection(),
+            worker.key(),
+            Long.toString(offset),
+            System.currentTimeMillis());
+      }
+    });
   }
 
   /**
@@ -157,21 +154,19 @@ public final class SliceOffsetTable {
         ORDER BY persistence_id, seq_nr DESC ON CONFLICT DO NOTHING
         """
             .formatted(settings.table(), IN_SLICES);
-    timestamps
-        .database()
-        .write(transaction -> {
-          rename(transaction, worker, ASIDE + worker.projection(), worker.projection());
-          for (Slices slices : handled) {
-            transaction.update(
-                timestamps.sql(sql),
-                slices.getEntityType(),
-                slices.getMin(),
-                slices.getMax(),
-                worker.projection(),
-                worker.key(),
-                settings.timeWindow().toMillis() + " milliseconds");
-          }
-        });
+    timestamps.write(transaction -> {
+      rename(transaction, worker, ASIDE + worker.projection(), worker.projection());
+      for (Slices slices : handled) {
+        transaction.update(
+            timestamps.sql(sql),
+            slices.getEntityType(),
+            slices.getMin(),
+            slices.getMax(),
+            worker.projection(),
+            worker.key(),
+            settings.timeWindow().toMillis() + " milliseconds");
+      }
+    });
   }
 
   private void rename(Transaction transaction, Worker worker, String from, String to) {

@@ -14,20 +14,15 @@ public class SnapshotTable extends IdTable {
     super(table);
   }
 
-  @Override
-  List<Watched> watched() {
-    return List.of(target("").watchedBy("sequenceNumber"));
-  }
-
   /** Returns the columns that {@link #readContent} reads. */
   String contentColumns() {
     return table.objectColumns("snapshot") + ", " + table.objectColumns("meta");
   }
 
   /** Reads the state and the metadata, from the fourth column on. */
-  void readContent(Transaction transaction, Transaction.Row row, Snapshot.Builder snapshot) {
-    table.object(transaction, row, "snapshot", 4).ifPresent(snapshot::setState);
-    table.object(transaction, row, "meta", 8).ifPresent(snapshot::setMetadata);
+  void readContent(Transaction.Row row, Snapshot.Builder snapshot) {
+    table.object(row, "snapshot", 4).ifPresent(snapshot::setState);
+    table.object(row, "meta", 8).ifPresent(snapshot::setMetadata);
   }
 
   /** Returns the values of all columns but the id, the number and the time. */
@@ -69,17 +64,14 @@ public class SnapshotTable extends IdTable {
         JOIN {table} e ON e.{persistenceId} = n.owner_id AND e.{sequenceNumber} = n.newest
         """
             .formatted(contentColumns(), condition);
-    table
-        .database()
-        .readAtOneMoment(transaction ->
-            transaction.query(
-                table.sql(query),
-                row -> {
-                  Snapshot.Builder snapshot = Snapshot.newBuilder().setSequenceNr(row.number(2));
-                  readContent(transaction, row, snapshot.setTimestamp(Math.max(0, row.number(3))));
-                  each.accept(row.text(1), snapshot.build());
-                },
-                values));
+    table.queryPayloads(
+        query,
+        row -> {
+          Snapshot.Builder snapshot = Snapshot.newBuilder().setSequenceNr(row.number(2));
+          readContent(row, snapshot.setTimestamp(Math.max(0, row.number(3))));
+          each.accept(row.text(1), snapshot.build());
+        },
+        values);
   }
 
   /** Replaces a snapshot with the same number. */
@@ -88,24 +80,20 @@ public class SnapshotTable extends IdTable {
     SortedMap<String, Object> row = rowOf(id, snapshot);
     row.putAll(
         Map.of("persistenceId", id, "sequenceNumber", number, "created", snapshot.getTimestamp()));
-    table
-        .database()
-        .write(transaction -> {
-          delete(transaction, id, keepsOnlyOne() ? ">= 0" : "= " + number);
-          target(id).insert(transaction, List.of(row));
-        });
+    table.write(transaction -> {
+      delete(transaction, id, keepsOnlyOne() ? ">= 0" : "= " + number);
+      target(id).insert(transaction, List.of(row));
+    });
   }
 
   /** Deletes the snapshots before a number, but for those that were saved before a time. */
   public void deleteBefore(String id, long number, long savedSinceMillis) {
-    table
-        .database()
-        .write(transaction ->
-            delete(transaction, id, "< " + number + " AND {created} >= " + savedSinceMillis));
+    table.write(transaction ->
+        delete(transaction, id, "< " + number + " AND {created} >= " + savedSinceMillis));
   }
 
   public void deleteAfter(String id, long number) {
-    table.database().write(transaction -> delete(transaction, id, "> " + number));
+    table.write(transaction -> delete(transaction, id, "> " + number));
   }
 
   private void delete(Transaction transaction, String id, String ofNumber) {

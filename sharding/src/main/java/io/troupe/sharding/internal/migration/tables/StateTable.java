@@ -50,22 +50,16 @@ public class StateTable extends IdTable {
     String query =
         "SELECT {persistenceId}, {revision}, {tag}, {stateTimestamp}, %s FROM {table} e WHERE %s"
             .formatted(table.objectColumns("state"), condition);
-    table
-        .database()
-        .readAtOneMoment(transaction ->
-            transaction.query(
-                table.sql(query),
-                row -> each.accept(row.text(1), stateIn(transaction, row)),
-                values));
+    table.queryPayloads(query, row -> each.accept(row.text(1), stateIn(row)), values);
   }
 
-  private StateRecord stateIn(Transaction transaction, Transaction.Row row) {
+  private StateRecord stateIn(Transaction.Row row) {
     StateRecord.Builder state =
         StateRecord.newBuilder()
             .setRevision(row.number(2))
             .setTag(row.text(3))
             .setTimestamp(Math.max(0, row.number(4)));
-    table.object(transaction, row, "state", 5).ifPresent(state::setState);
+    table.object(row, "state", 5).ifPresent(state::setState);
     return state.build();
   }
 
@@ -80,18 +74,16 @@ public class StateTable extends IdTable {
   /** Replaces a lower revision, and gives the state the next offset. */
   public void save(String id, StateRecord state) {
     Table target = target(id);
-    table
-        .database()
-        .write(transaction -> {
-          transaction.update(
-              target.sql("DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ?"),
-              id,
-              state.getRevision());
-          rowOf(id, state)
-              .ifPresent(row -> {
-                row.putAll(Map.of("persistenceId", id, "revision", state.getRevision()));
-                target.insert(transaction, List.of(row));
-              });
-        });
+    table.write(transaction -> {
+      transaction.update(
+          target.sql("DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ?"),
+          id,
+          state.getRevision());
+      rowOf(id, state)
+          .ifPresent(row -> {
+            row.putAll(Map.of("persistenceId", id, "revision", state.getRevision()));
+            target.insert(transaction, List.of(row));
+          });
+    });
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.migration.tables;
 
+import io.troupe.sharding.internal.migration.tables.Database.Mode;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,11 +61,18 @@ record Table(Database database, String schema, String name, UnaryOperator<String
     database.read(transaction -> transaction.query(sql(template), each, values));
   }
 
+  /** Runs a query whose payloads, also those that {@link #payload} fetches, are of one moment. */
+  void queryPayloads(String template, Consumer<Transaction.Row> each, Object... values) {
+    database.guarded(Mode.SNAPSHOT, transaction -> transaction.query(sql(template), each, values));
+  }
+
+  void write(Consumer<Transaction> work) {
+    database.write(work);
+  }
+
   /** Returns the number that a query gives in a transaction of its own; 0 if it gives none. */
   long number(String template, Object... values) {
-    long[] found = {0};
-    query(template, row -> found[0] = row.number(1), values);
-    return found[0];
+    return database.fetch(Mode.READ, transaction -> transaction.number(sql(template), values));
   }
 
   /** Returns the condition that the persistence id begins with one of so many parameters. */
@@ -95,8 +103,7 @@ record Table(Database database, String schema, String name, UnaryOperator<String
    *
    * @param first the place of the first of its {@link #objectColumns}
    */
-  Optional<Serialized> object(
-      Transaction transaction, Transaction.Row row, String kind, int first) {
+  Optional<Serialized> object(Transaction.Row row, String kind, int first) {
     if (!row.flag(first)) {
       return Optional.empty();
     }
@@ -104,21 +111,22 @@ record Table(Database database, String schema, String name, UnaryOperator<String
         Serialized.newBuilder()
             .setSerializerId((int) row.number(first + 1))
             .setManifest(row.text(first + 2))
-            .setPayload(payload(transaction, row, kind + "Payload", first + 3))
+            .setPayload(payload(row, kind + "Payload", first + 3))
             .build());
   }
 
   /** Reads from a row that begins with the persistence id and the sequence number or revision. */
-  ByteString payload(Transaction transaction, Transaction.Row row, String key, int column) {
+  ByteString payload(Transaction.Row row, String key, int column) {
     List<ByteString> found = new ArrayList<>(row.bytes(column).stream().toList());
     if (found.isEmpty()) {
-      transaction.query(
-          sql(
-              "SELECT e.{%s} FROM {table} e WHERE e.{persistenceId} = ? AND e.{%s} = ?"
-                  .formatted(key, key.startsWith("state") ? "revision" : "sequenceNumber")),
-          large -> large.bytes(1).ifPresent(found::add),
-          row.text(1),
-          row.number(2));
+      row.transaction()
+          .query(
+              sql(
+                  "SELECT e.{%s} FROM {table} e WHERE e.{persistenceId} = ? AND e.{%s} = ?"
+                      .formatted(key, key.startsWith("state") ? "revision" : "sequenceNumber")),
+              large -> large.bytes(1).ifPresent(found::add),
+              row.text(1),
+              row.number(2));
     }
     return found.stream()
         .findFirst()

@@ -30,11 +30,15 @@ final class Transaction {
   }
 
   /** The present row of a query. Columns count from 1. */
-  static final class Row {
+  final class Row {
     private final ResultSet rows;
 
     private Row(ResultSet rows) {
       this.rows = rows;
+    }
+
+    Transaction transaction() {
+      return Transaction.this;
     }
 
     /** Returns the empty text for NULL. */
