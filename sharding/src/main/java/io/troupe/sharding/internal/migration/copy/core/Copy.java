@@ -84,7 +84,7 @@ public final class Copy implements Closeable {
           if (staged.hasHistory() && all != checked) {
             histories.increment();
           }
-          tasks.add(List.of(), 0, () -> refusals.unlessRefused(id, () -> work.accept(entity)));
+          tasks.add(() -> refusals.unlessRefused(id, () -> work.accept(entity)));
           done.count();
         });
     tasks.awaitAll();
@@ -106,22 +106,12 @@ public final class Copy implements Closeable {
 
           previous[0] = Entity.numberOf(event);
           order[0] = Math.max(order[0], staging.orderOf(event));
-          addMissing(order[0], history.toBuilder().addEvents(record).build());
+          byte[] bytes = history.toBuilder().addEvents(record).build().toByteArray();
+          staging.spool().sort(missing, order[0], bytes);
+          missingCount.increment();
         });
     checked.add(
         entity.staged().setStored(stored).clearRowNumbers().clearRowOrders().clearRowTags());
-  }
-
-  private void addMissing(long order, History oneEvent) {
-    byte[] bytes = oneEvent.toByteArray();
-    try {
-      synchronized (missing) {
-        missing.add(order, bytes);
-      }
-    } catch (IOException e) {
-      throw staging.spool().noRoom(e);
-    }
-    missingCount.increment();
   }
 
   /** Sets a check that may end {@link #write} by throwing. It runs often, and must not block. */

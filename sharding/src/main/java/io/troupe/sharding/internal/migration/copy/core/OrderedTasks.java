@@ -6,6 +6,7 @@ import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.node.job.Blocking;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
@@ -50,6 +51,11 @@ public final class OrderedTasks implements AutoCloseable {
    */
   public static OrderedTasks unpaced() {
     return new OrderedTasks(null, UNPACED_THREADS);
+  }
+
+  /** Adds a small task that may run beside any other. */
+  public void add(Runnable task) {
+    add(List.of(), 0, task);
   }
 
   /**

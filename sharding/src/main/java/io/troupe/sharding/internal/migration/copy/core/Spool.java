@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.migration.copy.core;
 
 import io.troupe.persistence.ScratchFile;
 import io.troupe.sharding.internal.base.ScratchSpace;
+import io.troupe.sharding.internal.base.sort.DiskSorter;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.export.StagedPlace;
 import java.io.Closeable;
@@ -48,6 +49,17 @@ public final class Spool implements Closeable {
               new ScratchFile.Place(place.getOffset(), place.getSize(), place.getChecksum())));
     } catch (IOException e) {
       throw new IllegalStateException("a temporary file cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** Adds an entry to a sorter of the copy, which several threads may do at once. */
+  public void sort(DiskSorter sorter, long key, byte[] value) {
+    try {
+      synchronized (sorter) {
+        sorter.add(key, value);
+      }
+    } catch (IOException e) {
+      throw noRoom(e);
     }
   }
 

@@ -29,15 +29,7 @@ public final class StagedIds implements Closeable {
 
   public void add(StagedId.Builder fragment) {
     isEmpty = false;
-    long key = fragment.getId().hashCode();
-    byte[] bytes = fragment.build().toByteArray();
-    try {
-      synchronized (this) {
-        sorter.add(key, bytes);
-      }
-    } catch (IOException e) {
-      throw spool.noRoom(e);
-    }
+    spool.sort(sorter, fragment.getId().hashCode(), fragment.build().toByteArray());
   }
 
   /**

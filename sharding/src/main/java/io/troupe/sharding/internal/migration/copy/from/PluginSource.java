@@ -86,8 +86,7 @@ public final class PluginSource {
           .ids()
           .drain(found -> {
             StagedId wanted = whatToRead(found, listsSnapshots);
-            tasks.add(
-                List.of(), 0, () -> refusals.unlessRefused(wanted.getId(), () -> read(wanted)));
+            tasks.add(() -> refusals.unlessRefused(wanted.getId(), () -> read(wanted)));
             done.count();
           });
       tasks.awaitAll();

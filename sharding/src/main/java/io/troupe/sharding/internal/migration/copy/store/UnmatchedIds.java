@@ -23,14 +23,11 @@ public final class UnmatchedIds {
     Set<String> unmatched = new ConcurrentSkipListSet<>();
     try (OrderedTasks tasks = new OrderedTasks(store.pace())) {
       for (String id : named) {
-        tasks.add(
-            List.of(),
-            0,
-            () -> {
-              if (!copied.refused().containsKey(id) && hasNothing(store, id)) {
-                unmatched.add(id);
-              }
-            });
+        tasks.add(() -> {
+          if (!copied.refused().containsKey(id) && hasNothing(store, id)) {
+            unmatched.add(id);
+          }
+        });
       }
       tasks.awaitAll();
     }

@@ -63,19 +63,10 @@ public final class LookAlikes implements Closeable {
       return;
     }
     String id = Scope.idOf(record);
-    add(
+    DiskSorter sorter =
         ids.computeIfAbsent(
-            collation.get(), it -> new DiskSorter(staging.directory(), MEMORY_BYTES)),
-        HASH.keyOf(id),
-        id);
-  }
-
-  private void add(DiskSorter sorter, long key, String id) {
-    try {
-      sorter.add(key, id.getBytes(UTF_8));
-    } catch (IOException e) {
-      throw staging.spool().noRoom(e);
-    }
+            collation.get(), _ -> new DiskSorter(staging.directory(), MEMORY_BYTES));
+    staging.spool().sort(sorter, HASH.keyOf(id), id.getBytes(UTF_8));
   }
 
   /** Refuses such ids, or the whole copy for such tags. Returns warnings. */
@@ -93,7 +84,10 @@ public final class LookAlikes implements Closeable {
               if (bounds.isEmpty()) { // the order of the hashes makes these a random sample
                 bounds.addAll(batch);
               }
-              collation.divide(batch, bounds, (id, part) -> add(parts, part, id));
+              collation.divide(
+                  batch,
+                  bounds,
+                  (id, part) -> staging.spool().sort(parts, part, id.getBytes(UTF_8)));
             });
         inRuns(parts, part -> refuse(collation, part, refusals));
       }
