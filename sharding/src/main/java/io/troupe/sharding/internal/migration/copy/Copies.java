@@ -95,7 +95,7 @@ public final class Copies {
       throw new IOException("it is a directory; " + ExportReader.NO_TABLES);
     }
     StoreRecords records = new StoreRecords(reader.shards(), /* leavesOutErased= */ true);
-    StoreRows storeRows = new StoreRows(store.run(), records);
+
     Refusals refusals = new Refusals();
     ErasedEntities erased = new ErasedEntities(records, refusals);
     StoreDestination destination =
@@ -110,7 +110,8 @@ public final class Copies {
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
         RowImport rows =
-            new RowImport(storeRows, destination.records(), refusals, staging.directory())) {
+            new RowImport(
+                new StoreRows(store.run(), records), refusals, staging.directory(), job)) {
       Counter lines = new Counter(job::report, "checking lines", 0);
       try (InputStream in = Files.newInputStream(file)) {
         ExportReader.read(
@@ -138,7 +139,7 @@ public final class Copies {
       job.beginChanges();
       store.bootstrap().foreignNodes().noteRestored();
       projections.hold();
-      Copied copied = rows.run(() -> copy.write(projections), job::report);
+      Copied copied = rows.run(() -> copy.write(projections));
       copied = withWarnings(copied, erased.warnings());
       return withWarnings(copied, projections.release(copied.events() + copied.states() > 0));
     }
@@ -160,7 +161,8 @@ public final class Copies {
       // An id without a type may have been meant for a chosen one.
       List<String> named =
           source.ids().stream().filter(id -> types.includes(id) || !id.contains("|")).toList();
-      copied = UnmatchedIds.addTo(copied, named, records);
+      UnmatchedIds unmatched = UnmatchedIds.find(named, copied.refused(), records);
+      copied = with(copied, unmatched.refused(), unmatched.warnings());
       return withWarnings(copied, types.warningsOfNamedIds());
     }
   }
@@ -265,21 +267,24 @@ public final class Copies {
       copy.check();
       Copied copied = copy.write();
       warnings.addAll(records.isMirror() ? List.of() : destination.warnings());
-      warnings.addAll(
-          journal.isEmpty() && types.isAll()
-              ? List.of()
-              : notes.save(Optional.of(copied), store.run()));
+      if (!journal.isEmpty() || !types.isAll()) {
+        warnings.addAll(notes.save(Optional.of(copied), store.run()));
+      }
       return withWarnings(copied, warnings);
     }
   }
 
   private static Copied withWarnings(Copied copied, List<String> more) {
+    return with(copied, copied.refused(), more);
+  }
+
+  private static Copied with(Copied copied, SortedMap<String, String> refused, List<String> more) {
     return new Copied(
         copied.ids(),
         copied.events(),
         copied.snapshots(),
         copied.states(),
-        copied.refused(),
+        refused,
         copied.sends(),
         copied.timers(),
         copied.keys(),
@@ -305,9 +310,9 @@ public final class Copies {
       try (Tables tables = new Tables(system, plugins);
           PluginDestination destination =
               new PluginDestination(system, plugins, tables, records, /* isOnlyWriter= */ false)) {
-        RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
+
         DestinationIndex index = new DestinationIndex(system, plugins, tables);
-        Copied copied = copyTo(plugins, destination, tables, index, rows, new Refusals(), job);
+        Copied copied = copyTo(index, destination, leaveSendsAndTimers, new Refusals(), job);
         copied = withWarnings(copied, index.noteOffsets(records, store.run(), job));
         return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
       }
@@ -320,33 +325,22 @@ public final class Copies {
   public Copied copyTo(
       CopySource plugins, Destination destination, Tables tables, Refusals refusals, Job job)
       throws IOException {
-    RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), /* mayWait= */ true);
-    return reader.onLatestCut(() ->
-        copyTo(
-            plugins,
-            destination,
-            tables,
-            new DestinationIndex(system, plugins, tables),
-            rows,
-            refusals,
-            job));
+    return reader.onLatestCut(() -> {
+      DestinationIndex index = new DestinationIndex(system, plugins, tables);
+      return copyTo(index, destination, /* mayWait= */ true, refusals, job);
+    });
   }
 
   private Copied copyTo(
-      CopySource plugins,
-      Destination destination,
-      Tables tables,
-      DestinationIndex index,
-      RowsLeftBehind rows,
-      Refusals refusals,
-      Job job)
+      DestinationIndex index, Destination destination, boolean mayWait, Refusals refusals, Job job)
       throws IOException {
     ErasureWatch erasures = reader.watchErasures();
-    TypeFilter types = new TypeFilter(plugins);
+    TypeFilter types = index.types();
+    RowsLeftBehind rows = new RowsLeftBehind(types, mayWait);
 
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
-        LookAlikes alike = new LookAlikes(tables.collations(), staging)) {
+        LookAlikes alike = new LookAlikes(index.collations(), staging)) {
       reader.read(
           Scope.ALL,
           record -> {

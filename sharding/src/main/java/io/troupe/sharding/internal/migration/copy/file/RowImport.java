@@ -2,14 +2,14 @@ package io.troupe.sharding.internal.migration.copy.file;
 
 import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.EventCopy.Copied;
-import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.base.sort.DiskSorter;
 import io.troupe.sharding.internal.migration.copy.core.Copy;
 import io.troupe.sharding.internal.migration.copy.core.Counter;
 import io.troupe.sharding.internal.migration.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.migration.copy.core.Refusals;
-import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.copy.store.StoreRows;
+import io.troupe.sharding.internal.migration.export.StoreReader;
+import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
@@ -42,10 +42,6 @@ import org.jspecify.annotations.Nullable;
  * is confirmed.
  */
 public final class RowImport implements Closeable {
-  /** The copy of events, snapshots, states and remembered entities. */
-  public interface Rest {
-    Copied run() throws IOException;
-  }
 
   /** Tells lists of held sends and timers apart, whatever their numbers are. */
   private static final class Tally {
@@ -74,7 +70,7 @@ public final class RowImport implements Closeable {
 
   private final Path directory;
   private final StoreRows store;
-  private final StoreRecords destination;
+  private final Job job;
   private final Refusals refusals;
 
   /** The sends and timers, and a bare history or state for each id. */
@@ -98,10 +94,10 @@ public final class RowImport implements Closeable {
 
   private @Nullable BackupRecord data;
 
-  public RowImport(StoreRows store, StoreRecords destination, Refusals refusals, Path directory) {
+  public RowImport(StoreRows store, Refusals refusals, Path directory, Job job) {
     this.directory = directory;
     this.store = store;
-    this.destination = destination;
+    this.job = job;
     this.refusals = refusals;
     this.deliveries = new StagedRows(directory);
     this.keys = new StagedRows(directory);
@@ -132,27 +128,23 @@ public final class RowImport implements Closeable {
     return hasDeliveries;
   }
 
-  public Copied run(Rest rest, Consumer<Progress> progress) throws IOException {
+  /**
+   * @param rest the copy of events, snapshots, states and remembered entities
+   */
+  public Copied run(StoreReader.Attempt<Copied> rest) throws IOException {
     if (hasDeliveries) {
       inTasks(
           deliveries,
           "holding sends and timers",
-          progress,
           (id, batch, isLast) -> unlessRefused(id, hold(id, batch, isLast)));
     }
     Copied copied = rest.run();
-    inTasks(
-        keys,
-        "writing keys",
-        progress,
-        (id, batch, isLast) -> unlessRefused(id, () -> write(id, batch)));
+    inTasks(keys, "writing keys", (id, batch, _) -> unlessRefused(id, () -> write(id, batch)));
     inTasks(
         toConfirm,
         "confirming sends and timers",
-        progress,
-        (id, one, isLast) -> unlessRefused(id, () -> confirm(id)));
-    inTasks(
-        toRelease, "releasing sends and timers", progress, (id, one, isLast) -> () -> release(id));
+        (id, _, _) -> unlessRefused(id, () -> confirm(id)));
+    inTasks(toRelease, "releasing sends and timers", (id, _, _) -> () -> release(id));
     return new Copied(
         copied.ids(),
         copied.events(),
@@ -179,13 +171,12 @@ public final class RowImport implements Closeable {
     Runnable prepare(String id, List<BackupRecord> batch, boolean isLastOfId);
   }
 
-  private void inTasks(StagedRows rows, String step, Consumer<Progress> progress, Work work)
-      throws IOException {
+  private void inTasks(StagedRows rows, String step, Work work) throws IOException {
     if (rows.count() == 0) {
       return;
     }
-    Counter done = new Counter(progress, step, rows.count());
-    try (OrderedTasks tasks = new OrderedTasks(destination.pace())) {
+    Counter done = new Counter(job::report, step, rows.count());
+    try (OrderedTasks tasks = new OrderedTasks(store.records().pace())) {
       rows.drain((id, batch, isLastOfId) -> {
         Runnable task = work.prepare(id, batch, isLastOfId);
         long bytes = batch.stream().mapToLong(BackupRecord::getSerializedSize).sum();
@@ -245,8 +236,8 @@ public final class RowImport implements Closeable {
     if (held.count == wanted.count && held.sum == wanted.sum) {
       return;
     } else if (known.hasState()
-        ? destination.state(id).isPresent()
-        : destination.describe(id).getNewest() >= known.getHistory().getHighest()) {
+        ? store.records().state(id).isPresent()
+        : store.records().describe(id).getNewest() >= known.getHistory().getHighest()) {
       leftOut.add(Math.max(0, wanted.count - held.count));
       return;
     }
@@ -271,11 +262,10 @@ public final class RowImport implements Closeable {
   private void confirm(String id) {
     forHeld(
         id,
-        held ->
-            store.write(
-                id,
-                ImportRows.newBuilder()
-                    .addAllToConfirm(held.stream().map(Delivery::getId).toList())));
+        held -> {
+          List<DeliveryId> names = held.stream().map(Delivery::getId).toList();
+          store.write(id, ImportRows.newBuilder().addAllToConfirm(names));
+        });
   }
 
   /** The store has timers by name. An overdue one fires at once, so the earliest must go first. */

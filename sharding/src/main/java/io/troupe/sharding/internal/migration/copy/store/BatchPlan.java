@@ -2,9 +2,7 @@ package io.troupe.sharding.internal.migration.copy.store;
 
 import io.troupe.sharding.internal.base.NodeRun;
 import io.troupe.sharding.internal.base.OwnStates;
-import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
-import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
@@ -87,12 +85,7 @@ final class BatchPlan {
     interrupted.clear();
     long first = unused.getAsLong() + 1 + MICROS_OF_EVENT; // the plan takes an offset, too
     if (isKept) {
-      write(
-          ChangeState.newBuilder()
-              .setState(
-                  Serialized.newBuilder()
-                      .setSerializerId(OwnStates.BYTES_SERIALIZER)
-                      .setPayload(encode(first, hashes))));
+      write(ChangeState.newBuilder().setState(StoreRecords.ownBytes(encode(first, hashes))));
     }
     return IntStream.range(0, hashes.size()).mapToLong(at -> timeAt(first, at)).toArray();
   }
@@ -116,11 +109,7 @@ final class BatchPlan {
         .setPersistenceId(OwnStates.COPY_PLAN)
         .setRevision(++revision)
         .setChange(run.newRequest());
-    if (store
-        .tryWrite(OwnStates.COPY_PLAN, Command.newBuilder().setChangeState(change))
-        .hasRefused()) {
-      throw new IllegalStateException("another node has run a copy at the same time");
-    }
+    store.changeOwn(change);
     isStored = change.hasState();
   }
 }

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.migration.copy.store;
 
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.base.NodeRun;
-import io.troupe.sharding.internal.base.OwnStates;
 import io.troupe.sharding.internal.migration.copy.core.SharedTags;
 import io.troupe.sharding.internal.migration.copy.core.TypeFilter;
 import io.troupe.sharding.internal.migration.tables.OffsetTable;
@@ -15,9 +14,7 @@ import io.troupe.sharding.internal.proto.copy.CopiedJournals;
 import io.troupe.sharding.internal.proto.copy.CopiedTag;
 import io.troupe.sharding.internal.proto.copy.OtherOffset;
 import io.troupe.sharding.internal.proto.copy.TagEnds;
-import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
-import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Slices;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.ArrayList;
@@ -241,14 +238,7 @@ public final class CopyNotes {
             .setRevision(stored.getRevision() + 1)
             .setChange(run.newRequest())
             .setTimestamp(run.currentMillis())
-            .setState(
-                Serialized.newBuilder()
-                    .setSerializerId(OwnStates.BYTES_SERIALIZER)
-                    .setPayload(all.toByteString()));
-    if (store
-        .tryWrite(CopiedOffsets.ID, Command.newBuilder().setChangeState(change))
-        .hasRefused()) {
-      throw new IllegalStateException("another node has run a copy at the same time");
-    }
+            .setState(StoreRecords.ownBytes(all.toByteString()));
+    store.changeOwn(change);
   }
 }

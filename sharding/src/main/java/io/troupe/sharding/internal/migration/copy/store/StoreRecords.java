@@ -10,6 +10,8 @@ import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.node.plugins.journal.StateStorage;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.Done;
@@ -39,6 +41,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.Parser;
 
@@ -231,6 +234,18 @@ public record StoreRecords(
         .setUnlessErased(
             leavesOutErased && !OwnStates.include(id) && shard.supports(Feature.UNLESS_ERASED));
     return Blocking.await(shard.write(command.build()));
+  }
+
+  /** Changes one of the store's own states, which only one copy at a time may do. */
+  void changeOwn(ChangeState.Builder change) {
+    if (tryWrite(change.getPersistenceId(), Command.newBuilder().setChangeState(change))
+        .hasRefused()) {
+      throw new IllegalStateException("another node has run a copy at the same time");
+    }
+  }
+
+  static Serialized.Builder ownBytes(ByteString bytes) {
+    return Serialized.newBuilder().setSerializerId(OwnStates.BYTES_SERIALIZER).setPayload(bytes);
   }
 
   /** Writes a change of what an entity recovers. */

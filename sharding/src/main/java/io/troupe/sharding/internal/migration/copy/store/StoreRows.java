@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The keys, sends and timers of the running store, as an import sees them. All methods block. */
-public record StoreRows(NodeRun run, StoreRecords store) {
+public record StoreRows(NodeRun run, StoreRecords records) {
   /** Returns whether all nodes understand a feature. */
   public boolean supports(Feature feature) {
-    return store.shards().all().getFirst().supports(feature);
+    return records.shards().all().getFirst().supports(feature);
   }
 
   /** Visits the sends and timers of an id, a page at a time. */
   public void read(String id, Consumer<List<Delivery>> visitor) {
-    Shard shard = store.shards().of(id);
+    Shard shard = records.shards().of(id);
     ReadDeliveries.Builder query = ReadDeliveries.newBuilder().setPersistenceId(id);
     boolean hasMore = true;
     while (hasMore) {
@@ -39,6 +39,6 @@ public record StoreRows(NodeRun run, StoreRecords store) {
   /** Returns how many receipts were stored. */
   public long write(String id, ImportRows.Builder step) {
     step.setPersistenceId(id).setTime(run.currentMillis());
-    return store.write(id, Command.newBuilder().setImportRows(step)).getDone().getNewest();
+    return records.write(id, Command.newBuilder().setImportRows(step)).getDone().getNewest();
   }
 }

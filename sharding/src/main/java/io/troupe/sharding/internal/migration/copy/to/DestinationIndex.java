@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.migration.copy.store.CopyNotes;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.export.Scope;
 import io.troupe.sharding.internal.migration.source.SourceIndex;
+import io.troupe.sharding.internal.migration.tables.Collations;
 import io.troupe.sharding.internal.migration.tables.DatabaseFailure;
 import io.troupe.sharding.internal.migration.tables.EventTable;
 import io.troupe.sharding.internal.migration.tables.Tables;
@@ -50,6 +51,14 @@ public final class DestinationIndex {
     this.types = new TypeFilter(plugins);
     this.ofEvents = new SharedTags(types);
     this.ofStates = new SharedTags(types);
+  }
+
+  public TypeFilter types() {
+    return types;
+  }
+
+  public Collations collations() {
+    return tables.collations();
   }
 
   /** Sees each record of the store, of any type. */
