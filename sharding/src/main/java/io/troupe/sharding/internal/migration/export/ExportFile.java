@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.export;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.FreeNames;
@@ -22,7 +24,7 @@ final class ExportFile implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(ExportFile.class);
 
   private final Path file;
-  private final Path directory;
+
   private final Path partial;
   private final FileChannel channel;
 
@@ -30,15 +32,8 @@ final class ExportFile implements Closeable {
    * @param file an absolute path
    */
   ExportFile(Path file, FileAccess access) throws IOException {
-    Path parent = file.getParent();
-    if (parent == null || Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      throw taken(file);
-    } else if (!Files.isDirectory(parent)) {
-      throw new IOException(parent + " is no directory on this node");
-    }
     this.file = file;
-    this.directory = parent;
-    this.partial = parent.resolve("troupe-export-" + UUID.randomUUID() + ".partial");
+    this.partial = partialFor(file, "file");
     this.channel = access.open(partial, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
   }
 
@@ -52,10 +47,10 @@ final class ExportFile implements Closeable {
     channel.force(true);
     lastCheck.run();
     if (!FreeNames.give(partial, file)) {
-      throw taken(file);
+      throw taken(file, "file");
     }
     Files.deleteIfExists(partial);
-    Directories.sync(directory);
+    Directories.sync(requireNonNull(file.getParent()));
   }
 
   /** Deletes what is not complete. Any thread may call it, also while another one writes. */
@@ -67,8 +62,19 @@ final class ExportFile implements Closeable {
     }
   }
 
-  private static IOException taken(Path file) {
-    return new IOException(file + " exists: name a new file");
+  /** Returns a free name beside a new file or directory, as {@code what} says. */
+  static Path partialFor(Path path, String what) throws IOException {
+    Path parent = path.getParent();
+    if (parent == null || Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+      throw taken(path, what);
+    } else if (!Files.isDirectory(parent)) {
+      throw new IOException(parent + " is no directory on this node");
+    }
+    return parent.resolve("troupe-export-" + UUID.randomUUID() + ".partial");
+  }
+
+  static IOException taken(Path path, String what) {
+    return new IOException(path + " exists: name a new " + what);
   }
 
   @Override

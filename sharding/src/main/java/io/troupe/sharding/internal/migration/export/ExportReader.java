@@ -6,7 +6,6 @@ import io.troupe.sharding.internal.proto.backup.DurableState;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
-import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.ListedMend;
@@ -204,7 +203,7 @@ public final class ExportReader {
             .setSequenceNr(lastNumber)
             .setTimestamp(timestamp(fields))
             .setManifest(fields.text("adapterManifest", ""))
-            .setEvent(payload(fields));
+            .setEvent(Payloads.in(fields));
     fields.texts("tags").stream()
         .distinct()
         .forEach(tag -> event.addTags(Names.require("tag", tag)));
@@ -221,7 +220,7 @@ public final class ExportReader {
         Snapshot.newBuilder()
             .setSequenceNr(fields.number("sequenceNr", 0, Long.MAX_VALUE))
             .setTimestamp(timestamp(fields))
-            .setState(payload(fields));
+            .setState(Payloads.in(fields));
     fields.object("metadata").map(Payloads::read).ifPresent(snapshot::setMetadata);
     if (fields.has("mendedAt")) {
       snapshot.setMendedAt(fields.number("mendedAt", 1, snapshot.getSequenceNr()));
@@ -256,7 +255,7 @@ public final class ExportReader {
             .setTimestamp(timestamp(fields))
             .setTag(Names.require("tag", fields.text("tag", "")));
     if (!fields.has("deleted")) {
-      state.setState(payload(fields));
+      state.setState(Payloads.in(fields));
     } else if (!fields.verbatim("deleted").equals("true")) {
       throw JsonFields.wrong("deleted", "must be true, or be left out");
     }
@@ -279,11 +278,6 @@ public final class ExportReader {
 
   private static long timestamp(JsonFields fields) {
     return fields.number("timestamp", 0, Long.MAX_VALUE);
-  }
-
-  private static Serialized payload(JsonFields fields) {
-    return Payloads.read(
-        fields.object("payload").orElseThrow(() -> JsonFields.wrong("payload", "is missing")));
   }
 
   private void compareCounts(JsonFields fields) {

@@ -55,6 +55,12 @@ final class Payloads {
     return object.build();
   }
 
+  /** Reads the payload that a line must have. */
+  static Serialized in(JsonFields line) {
+    return read(
+        line.object("payload").orElseThrow(() -> JsonFields.wrong("payload", "is missing")));
+  }
+
   private static long checksumOf(ByteString bytes) {
     CRC32C crc = new CRC32C();
     crc.update(bytes.asReadOnlyByteBuffer());

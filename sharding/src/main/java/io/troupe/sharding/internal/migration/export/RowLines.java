@@ -206,9 +206,7 @@ final class RowLines {
   }
 
   private static Serialized payload(JsonFields fields) {
-    Serialized object =
-        Payloads.read(
-            fields.object("payload").orElseThrow(() -> JsonFields.wrong("payload", "is missing")));
+    Serialized object = Payloads.in(fields);
     if (object.getSerializedSize() > MAX_BYTES) {
       throw JsonFields.wrong("payload", "has more than " + RowLimits.MAX_OBJECT_BYTES + " bytes");
     }

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.migration.export;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.FileAccess;
@@ -12,7 +13,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class TableFiles implements Closeable {
   private record Open(FileChannel channel, OutputStream out) {}
 
   private final Path directory;
-  private final Path parent;
+
   private final Path partial;
   private final FileAccess access;
   private final Map<Table, Open> tables = new HashMap<>();
@@ -59,15 +59,8 @@ final class TableFiles implements Closeable {
   private final Map<String, String> types = new HashMap<>();
 
   TableFiles(Path directory, FileAccess access) throws IOException {
-    Path parent = directory.getParent();
-    if (parent == null || Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
-      throw taken(directory);
-    } else if (!Files.isDirectory(parent)) {
-      throw new IOException(parent + " is no directory on this node");
-    }
     this.directory = directory;
-    this.parent = parent;
-    this.partial = parent.resolve("troupe-export-" + UUID.randomUUID() + ".partial");
+    this.partial = ExportFile.partialFor(directory, "directory");
     this.access = access;
     access.createDirectory(partial);
   }
@@ -136,19 +129,15 @@ final class TableFiles implements Closeable {
     Directories.sync(partial);
     lastCheck.run();
     rename();
-    Directories.sync(parent);
+    Directories.sync(requireNonNull(directory.getParent()));
   }
 
   private synchronized void rename() throws IOException {
     try {
       Files.move(partial, directory);
     } catch (FileAlreadyExistsException e) {
-      throw taken(directory);
+      throw ExportFile.taken(directory, "directory");
     }
-  }
-
-  private static IOException taken(Path directory) {
-    return new IOException(directory + " exists: name a new directory");
   }
 
   /** Deletes what is not complete. Any thread may call it, also while another one writes. */

@@ -21,6 +21,7 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.journal.AsyncWriteJournal;
 import org.apache.pekko.persistence.query.PersistenceQuery;
+import org.apache.pekko.persistence.query.ReadJournalProvider;
 import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.persistence.snapshot.SnapshotStore;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
@@ -57,26 +58,16 @@ public final class OtherPlugins {
    */
   public static void check(
       ActorSystem system, CopySource plugins, BiPredicate<String, String> needsNoClass) {
-    plugins
-        .journal()
-        .ifPresent(id -> check(system, id, "journal", AsyncWriteJournal.class, needsNoClass));
-    plugins
-        .snapshotStore()
-        .ifPresent(id -> check(system, id, "snapshot store", SnapshotStore.class, needsNoClass));
-    plugins
-        .stateStore()
-        .ifPresent(
-            id -> check(system, id, "state store", DurableStateStoreProvider.class, needsNoClass));
-    plugins
-        .readJournal()
-        .ifPresent(id ->
-            check(
-                system,
-                id,
-                "read journal",
-                org.apache.pekko.persistence.query.ReadJournalProvider.class,
-                needsNoClass));
+    List<Wanted> all =
+        List.of(
+            new Wanted(plugins.journal(), "journal", AsyncWriteJournal.class),
+            new Wanted(plugins.snapshotStore(), "snapshot store", SnapshotStore.class),
+            new Wanted(plugins.stateStore(), "state store", DurableStateStoreProvider.class),
+            new Wanted(plugins.readJournal(), "read journal", ReadJournalProvider.class));
+    all.forEach(it -> it.id.ifPresent(id -> check(system, id, it.kind, it.type, needsNoClass)));
   }
+
+  private record Wanted(Optional<String> id, String kind, Class<?> type) {}
 
   private static void check(
       ActorSystem system,

@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.migration.copy.core.Destination.Writing;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.Staging;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
+import io.troupe.sharding.internal.migration.export.Scope;
 import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.DeletedSnapshots;
@@ -34,23 +35,14 @@ public final class ChangesDestination implements Destination {
 
   /** Stages a record of an increment. The records of one shard must follow each other. */
   public void stage(BackupRecord record, Staging staging) {
+    StagedId.Builder staged = StagedId.newBuilder();
     if (record.hasDeletedSnapshots()) {
       DeletedSnapshots range = record.getDeletedSnapshots();
       boolean hasOldest = range.getFrom() == 0 && range.getKeptCount() > 0;
-      staging
-          .ids()
-          .add(
-              StagedId.newBuilder()
-                  .setId(range.getPersistenceId())
-                  .setOldestSnapshot(hasOldest ? range.getKept(0) : 0)
-                  .setIsSnapshotStoreRead(true));
+      staged.setId(range.getPersistenceId()).setOldestSnapshot(hasOldest ? range.getKept(0) : 0);
+      staging.ids().add(staged.setIsSnapshotStoreRead(true));
     } else if (record.hasHistory() && record.getHistory().getEventsCount() == 0 && takes(record)) {
-      staging
-          .ids()
-          .add(
-              StagedId.newBuilder()
-                  .setId(record.getHistory().getPersistenceId())
-                  .setHistory(record.getHistory()));
+      staging.ids().add(staged.setId(Scope.idOf(record)).setHistory(record.getHistory()));
     } else {
       staging.add(record);
     }

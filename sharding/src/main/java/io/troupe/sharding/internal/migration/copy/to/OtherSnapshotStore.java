@@ -24,15 +24,15 @@ final class OtherSnapshotStore implements Targets.Snapshots {
 
   @Override
   public long newestNumber(String id) {
-    return newest(id).map(SnapshotMetadata::sequenceNr).orElse(-1L);
+    return newest(id, Long.MAX_VALUE).map(SnapshotMetadata::sequenceNr).orElse(-1L);
   }
 
-  private Optional<SnapshotMetadata> newest(String id) {
-    return Blocking.await(store.newest(id, Long.MAX_VALUE)).map(SelectedSnapshot::metadata);
+  private Optional<SnapshotMetadata> newest(String id, long upTo) {
+    return Blocking.await(store.newest(id, upTo)).map(SelectedSnapshot::metadata);
   }
 
   private Optional<SnapshotMetadata> later(String id, long number) {
-    return newest(id).filter(there -> there.sequenceNr() > number);
+    return newest(id, Long.MAX_VALUE).filter(there -> there.sequenceNr() > number);
   }
 
   @Override
@@ -95,8 +95,6 @@ final class OtherSnapshotStore implements Targets.Snapshots {
   }
 
   private Optional<SnapshotMetadata> earlier(String id, long number) {
-    return Blocking.await(store.newest(id, number - 1))
-        .map(SelectedSnapshot::metadata)
-        .filter(there -> there.sequenceNr() < number);
+    return newest(id, number - 1).filter(there -> there.sequenceNr() < number);
   }
 }

@@ -21,6 +21,7 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
@@ -113,13 +115,11 @@ public final class PluginDestination implements Destination, AutoCloseable {
   public boolean takes(BackupRecord record) {
     hasDeletedEvents |= record.getHistory().getDeletedTo() > 0;
     hasSnapshots |= record.hasSnapshot();
-    if (hasDeletedEvents && hasSnapshots && journal != null && snapshots == null) {
+    boolean lacksSnapshots = journal != null && snapshots == null;
+    if (lacksSnapshots && hasDeletedEvents && hasSnapshots) {
       throw new IllegalArgumentException(
           "events were deleted, so entities need their snapshots: name a snapshot store, too");
-    }
-    if (record.getSnapshot().getSnapshot().getMendedAt() > 0
-        && journal != null
-        && snapshots == null) {
+    } else if (lacksSnapshots && record.getSnapshot().getSnapshot().getMendedAt() > 0) {
       throw new IllegalArgumentException(
           "entities were mended, so they need their snapshots: name a snapshot store, too");
     }
@@ -132,9 +132,9 @@ public final class PluginDestination implements Destination, AutoCloseable {
     return calls.run(
         work,
         () -> {
-          Optional.ofNullable(journal).ifPresent(it -> PluginCalls.probe(id, it::highest));
-          Optional.ofNullable(snapshots).ifPresent(it -> it.newestNumber(PluginCalls.PROBE));
-          Optional.ofNullable(states).ifPresent(it -> it.has(PluginCalls.PROBE));
+          journal().ifPresent(it -> PluginCalls.probe(id, it::highest));
+          snapshots().ifPresent(it -> it.newestNumber(PluginCalls.PROBE));
+          states().ifPresent(it -> it.has(PluginCalls.PROBE));
         });
   }
 
@@ -243,13 +243,8 @@ public final class PluginDestination implements Destination, AutoCloseable {
   public void finish(Entity entity, Writing writing) {
     call(entity.id(), again -> requireOwnRows(entity)); // this copy may have written such rows
     if (snapshots != null) {
-      writing
-          .snapshots()
-          .add(
-              call(
-                  entity.id(),
-                  again ->
-                      entity.snapshots().filter(it -> snapshots.save(entity.id(), it)).count()));
+      Predicate<Snapshot> save = it -> snapshots.save(entity.id(), it);
+      writing.snapshots().add(call(entity.id(), _ -> entity.snapshots().filter(save).count()));
     }
     if (entity.staged().hasHistory()) {
       if (entity.history().getSkippedTo()
@@ -276,6 +271,6 @@ public final class PluginDestination implements Destination, AutoCloseable {
 
   @Override
   public void close() {
-    Optional.ofNullable(journal).ifPresent(Targets.Journal::close);
+    journal().ifPresent(Targets.Journal::close);
   }
 }
