@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.migration.copy.file.RowImport;
 import io.troupe.sharding.internal.migration.copy.from.AdapterCheck;
 import io.troupe.sharding.internal.migration.copy.from.ChangedIds;
 import io.troupe.sharding.internal.migration.copy.from.EntityReads;
+import io.troupe.sharding.internal.migration.copy.from.Fragments;
 import io.troupe.sharding.internal.migration.copy.from.PluginSource;
 import io.troupe.sharding.internal.migration.copy.from.ReadJournalEvents;
 import io.troupe.sharding.internal.migration.copy.from.SourceEvents;
@@ -246,14 +247,8 @@ public final class Copies {
     CopyNotes notes = new CopyNotes(records, journal, types);
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace())) {
-      EntityReads reads =
-          new EntityReads(
-              system,
-              source,
-              events,
-              index.tables(),
-              staging.spool(),
-              store.shards().maxObjectBytes());
+      Fragments fragments = new Fragments(staging.spool(), store.shards().maxObjectBytes());
+      EntityReads reads = new EntityReads(system, source, events, index.tables(), fragments);
       PluginSource plugins =
           new PluginSource(source, index, reads, records, staging, refusals, job, notes);
       List<String> warnings = new ArrayList<>();

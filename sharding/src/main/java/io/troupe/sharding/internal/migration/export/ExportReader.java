@@ -62,17 +62,16 @@ public final class ExportReader {
   }
 
   private void readAll(RecordSink sink) throws IOException {
-    Optional<BackupRecord> record = readFirst();
-    while (record.isPresent()) {
+    readFirst();
+    for (Optional<BackupRecord> record = readNext(); record.isPresent(); record = readNext()) {
       sink.add(record.get());
-      record = readNext();
     }
     if (lines.next().isPresent()) {
       throw new BadLineException(lines.number(), "it follows the end: import one file at a time");
     }
   }
 
-  private Optional<BackupRecord> readFirst() throws IOException {
+  private void readFirst() throws IOException {
     String line = lines.next().orElseThrow(() -> new BadLineException(1, "the file is empty"));
     long version;
     try {
@@ -92,7 +91,6 @@ public final class ExportReader {
           lines.number(),
           "version " + version + " is of a later release of Troupe: upgrade this node");
     }
-    return readNext();
   }
 
   /** Returns empty for the last line. */
@@ -151,9 +149,8 @@ public final class ExportReader {
         };
     if (record.getSerializedSize() > maxObjectBytes) {
       throw new IllegalArgumentException(
-          "it holds "
-              + record.getSerializedSize()
-              + " bytes: raise troupe.sharding.max-object-bytes");
+          "it holds %s bytes: raise troupe.sharding.max-object-bytes"
+              .formatted(record.getSerializedSize()));
     }
     return record;
   }
@@ -288,11 +285,8 @@ public final class ExportReader {
       if (said != found) {
         throw JsonFields.wrong(
             kind.plural(),
-            "is "
-                + said
-                + ", but the file has "
-                + found
-                + ": correct it if lines were added or removed on purpose");
+            "is %s, but the file has %s: correct it if lines were added or removed on purpose"
+                .formatted(said, found));
       }
     }
   }

@@ -112,13 +112,9 @@ final class TableLines {
             .text("time", timeOf(event.getTimestamp()))
             .texts("tags", event.getTagsList())
             .verbatim("takenBack", isTakenBack);
-    files.add(
-        EntityTypes.of(id),
-        "events",
-        withValue(
-            line,
-            new Place(id, "event", event.getSequenceNr()),
-            () -> payloads.deserialize(event.getEvent())));
+    Place place = new Place(id, "event", event.getSequenceNr());
+    withValue(line, place, () -> payloads.deserialize(event.getEvent()));
+    files.add(EntityTypes.of(id), "events", line);
     events++;
   }
 
@@ -156,14 +152,12 @@ final class TableLines {
    */
   void addState(SavedEntity entity, Optional<CompletableFuture<Recovered>> recovery)
       throws IOException {
-    Place place =
-        new Place(
-            entity.id(),
-            "state",
-            entity.hasHistory()
-                ? Math.max(entity.highest(), entity.snapshotNumber())
-                : entity.state().getRevision());
-    JsonLine line = begin(entity.id(), place.sequenceNr());
+    long number =
+        entity.hasHistory()
+            ? Math.max(entity.highest(), entity.snapshotNumber())
+            : entity.state().getRevision();
+    Place place = new Place(entity.id(), "state", number);
+    JsonLine line = begin(entity.id(), number);
     if (recovery.isPresent()) {
       withValue(line, place, () -> recovery.get().join().state());
     } else if (entity.hasHistory()) {

@@ -107,17 +107,12 @@ public final class RehearsalRun {
   public Rehearsal.Result run() throws IOException {
     try (ChosenIds ids = new ChosenIds(plan, ScratchSpace.read(system.settings().config()))) {
       job.report(new Progress("listing ids", 0, 0));
+      Consumer<String> add = id -> add(ids, id);
       List<String> warnings =
           new ArrayList<>(
-              SourceIndex.listIds(
-                  system.classicSystem(),
-                  plan.source(),
-                  id -> {
-                    types.meet(id);
-                    add(ids, id);
-                  }));
+              SourceIndex.listIds(system.classicSystem(), plan.source(), add.andThen(types::meet)));
       types.requireAllMet();
-      listStoredIds(plan.source(), id -> add(ids, id));
+      listStoredIds(plan.source(), add);
       total = ids.choose();
       warnings.addAll(ids.warnings(types));
       report();

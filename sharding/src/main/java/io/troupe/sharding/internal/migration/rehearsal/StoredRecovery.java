@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.SelectedSnapshot;
 
 /**
@@ -50,19 +52,16 @@ record StoredRecovery(
     Deque<Object> events = new ArrayDeque<>();
     long[] count = {0};
     TrialRecovery.Replayed replayed = new TrialRecovery.Replayed(after);
+    Consumer<PersistentRepr> add =
+        event -> {
+          replayed.add(event.sequenceNr());
+          events.add(event.payload());
+          if (++count[0] > MAX_EVENTS) {
+            events.remove();
+          }
+        };
     return new JournalClient(system, journal.id(), settingsOf(journal), OtherPlugins.TIMEOUT)
-        .replay(
-            id,
-            after + 1,
-            limit.event(),
-            Optional.empty(),
-            event -> {
-              replayed.add(event.sequenceNr());
-              events.add(event.payload());
-              if (++count[0] > MAX_EVENTS) {
-                events.remove();
-              }
-            })
+        .replay(id, after + 1, limit.event(), Optional.empty(), add)
         .thenApply(highest ->
             replayed.end(
                 new Replay(snapshot.map(SelectedSnapshot::snapshot), count[0], List.copyOf(events)),

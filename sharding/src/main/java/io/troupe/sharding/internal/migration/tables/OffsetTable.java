@@ -5,9 +5,9 @@ import io.troupe.persistence.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The offsets of the class {@code Sequence} that Pekko Projections keeps. All methods block. */
@@ -30,16 +30,11 @@ public final class OffsetTable {
 
   /** Returns the tables that the settings for JDBC and Slick name, if this database has them. */
   static List<OffsetTable> in(Database database, Config config) {
-    return modulesIn(config)
+    Map<String, Table> byName = new TreeMap<>();
+    modulesIn(config)
         .map(module -> tableOf(database, module))
-        .collect(
-            Collectors.toMap(
-                table -> table.sql("{table}"), table -> table, (one, _) -> one, TreeMap::new))
-        .values()
-        .stream()
-        .filter(Table::exists)
-        .map(OffsetTable::new)
-        .toList();
+        .forEach(table -> byName.putIfAbsent(table.sql("{table}"), table));
+    return byName.values().stream().filter(Table::exists).map(OffsetTable::new).toList();
   }
 
   /** Returns whether the application has a module of Pekko Projections that keeps such a table. */

@@ -39,19 +39,13 @@ final class R2dbcSettings {
 
   /** The driver's names for the options of a URL. */
   private static final Map<String, String> OPTIONS =
-      Map.of(
-          "schema",
-          "currentSchema",
-          "currentSchema",
-          "currentSchema",
-          "ssl",
-          "ssl",
-          "sslMode",
-          "sslmode",
-          "sslRootCert",
-          "sslrootcert",
-          "applicationName",
-          "ApplicationName");
+      Map.ofEntries(
+          Map.entry("schema", "currentSchema"),
+          Map.entry("currentSchema", "currentSchema"),
+          Map.entry("ssl", "ssl"),
+          Map.entry("sslMode", "sslmode"),
+          Map.entry("sslRootCert", "sslrootcert"),
+          Map.entry("applicationName", "ApplicationName"));
 
   private final Config config;
   private final Config plugin;
@@ -112,15 +106,12 @@ final class R2dbcSettings {
   }
 
   String jdbcUrl() {
-    return "jdbc:postgresql://"
-        + parsedUrl()
-            .map(url -> url.group("place"))
-            .orElseGet(() ->
-                "%s:%s/%s"
-                    .formatted(
-                        factory.getString("host"),
-                        factory.getString("port"),
-                        URLEncoder.encode(factory.getString("database"), StandardCharsets.UTF_8)));
+    return "jdbc:postgresql://" + parsedUrl().map(url -> url.group("place")).orElseGet(this::place);
+  }
+
+  private String place() {
+    String database = URLEncoder.encode(factory.getString("database"), StandardCharsets.UTF_8);
+    return factory.getString("host") + ":" + factory.getString("port") + "/" + database;
   }
 
   Properties jdbcProperties() {

@@ -30,17 +30,12 @@ final class R2dbcTables implements PluginTables {
 
   /** The names of the columns by their keys, where they are not the keys in snake case. */
   private static final Map<String, String> COLUMNS =
-      Map.of(
-          "sequenceNumber",
-          "seq_nr",
-          "created",
-          "write_timestamp",
-          "snapshotSerId",
-          "ser_id",
-          "snapshotSerManifest",
-          "ser_manifest",
-          "snapshotPayload",
-          "snapshot");
+      Map.ofEntries(
+          Map.entry("sequenceNumber", "seq_nr"),
+          Map.entry("created", "write_timestamp"),
+          Map.entry("snapshotSerId", "ser_id"),
+          Map.entry("snapshotSerManifest", "ser_manifest"),
+          Map.entry("snapshotPayload", "snapshot"));
 
   private static final String METADATA = " metaSerId metaSerManifest metaPayload";
 

@@ -119,14 +119,13 @@ record Table(Database database, String schema, String name, UnaryOperator<String
   ByteString payload(Transaction.Row row, String key, int column) {
     List<ByteString> found = new ArrayList<>(row.bytes(column).stream().toList());
     if (found.isEmpty()) {
+      String number = key.startsWith("state") ? "revision" : "sequenceNumber";
+      String query =
+          sql(
+              "SELECT e.{%s} FROM {table} e WHERE e.{persistenceId} = ? AND e.{%s} = ?"
+                  .formatted(key, number));
       row.transaction()
-          .query(
-              sql(
-                  "SELECT e.{%s} FROM {table} e WHERE e.{persistenceId} = ? AND e.{%s} = ?"
-                      .formatted(key, key.startsWith("state") ? "revision" : "sequenceNumber")),
-              large -> large.bytes(1).ifPresent(found::add),
-              row.text(1),
-              row.number(2));
+          .query(query, it -> it.bytes(1).ifPresent(found::add), row.text(1), row.number(2));
     }
     return found.stream()
         .findFirst()

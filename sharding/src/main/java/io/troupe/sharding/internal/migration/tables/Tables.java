@@ -123,14 +123,11 @@ public final class Tables implements AutoCloseable {
     if (ids.isEmpty() || ids.stream().anyMatch(id -> obstacle(id, use).isPresent())) {
       return Optional.empty();
     }
-    return Optional.of(
-        (TablesOfKind<T>)
-            found.computeIfAbsent(
-                kind,
-                _ ->
-                    new TablesOfKind<>(
-                        ids.stream().map(this::connected).map(table).toList(),
-                        id -> pluginOfEntity.apply(kind, id))));
+    if (!found.containsKey(kind)) {
+      List<T> all = ids.stream().map(this::connected).map(table).toList();
+      found.put(kind, new TablesOfKind<>(all, id -> pluginOfEntity.apply(kind, id)));
+    }
+    return Optional.ofNullable((TablesOfKind<T>) found.get(kind));
   }
 
   private List<String> idsOf(PluginKind kind) {
@@ -179,14 +176,10 @@ public final class Tables implements AutoCloseable {
                 sliceOffsets().map(SliceOffsetTable::watched).stream())
             .toList();
     for (PluginKind kind : PluginKind.values()) {
-      all(kind)
-          .forEach(it ->
-              logs.add(
-                  new ChangeLog(
-                      kind,
-                      it.table.database(),
-                      it.watched(),
-                      logs.isEmpty() ? offsets : List.of())));
+      for (IdTable it : all(kind)) {
+        List<Watched> own = logs.isEmpty() ? offsets : List.of();
+        logs.add(new ChangeLog(kind, it.table.database(), it.watched(), own));
+      }
     }
     return logs;
   }

@@ -40,13 +40,7 @@ public final class TablesOfKind<T extends IdTable> {
   public T writing(String id) {
     String type = id.substring(0, id.indexOf('|') + 1);
     return only(table -> table.has(id), "it")
-        .or(() ->
-            pluginOfEntity
-                .apply(id)
-                .flatMap(plugin ->
-                    all.stream()
-                        .filter(it -> plugin.isEmpty() || it.pluginId().equals(plugin))
-                        .findFirst()))
+        .or(() -> pluginOfEntity.apply(id).flatMap(this::named))
         .or(() -> Optional.ofNullable(ofTypes.get(type)))
         .or(() ->
             only(table -> table.hasAny(type), "ids of its type").map(it -> noteType(type, it)))
@@ -54,6 +48,10 @@ public final class TablesOfKind<T extends IdTable> {
             new RefusedIdException(
                 "no plugin has an id of its type, and no behavior names one, so its table is not"
                     + " known"));
+  }
+
+  private Optional<T> named(String plugin) {
+    return all.stream().filter(it -> plugin.isEmpty() || it.pluginId().equals(plugin)).findFirst();
   }
 
   private T noteType(String type, T table) {

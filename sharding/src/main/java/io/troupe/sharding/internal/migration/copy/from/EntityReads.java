@@ -5,7 +5,6 @@ import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.base.pekko.SnapshotClient;
 import io.troupe.sharding.internal.migration.copy.core.EventPages;
 import io.troupe.sharding.internal.migration.copy.core.PluginCalls;
-import io.troupe.sharding.internal.migration.copy.core.Spool;
 import io.troupe.sharding.internal.migration.source.EventTimes;
 import io.troupe.sharding.internal.migration.source.OtherPlugins;
 import io.troupe.sharding.internal.migration.tables.EventTable.Bounds;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.ActorSystem;
@@ -69,9 +69,8 @@ public final class EntityReads {
       CopySource source,
       Optional<SourceEvents> journal,
       Tables ofSource,
-      Spool spool,
-      int maxObjectBytes) {
-    this.fragments = new Fragments(spool, maxObjectBytes);
+      Fragments fragments) {
+    this.fragments = fragments;
     this.tables = new TableReads(ofSource, fragments);
     this.journal = journal.orElse(null);
     this.snapshots =
@@ -104,30 +103,30 @@ public final class EntityReads {
    * @param places gets those of the events that a table gives
    */
   public StagedId.Builder read(StagedId wanted, long from, PlaceListener places) {
-    return calls.run(
-        isRepeated -> {
-          StagedId.Builder staged = wanted.toBuilder();
-          if (wanted.getIsJournalRead() && !isScanned(wanted)) {
-            staged.clearHistory().clearEvents().clearSnapshots().setReadFrom(from);
-            if (tables.events().isPresent()) {
-              tables.readHistory(staged, from, places);
-            } else {
-              readHistory(staged);
-            }
-          }
-          if (wanted.getIsSnapshotStoreRead()
-              && staged.getSnapshotsCount() == 0
-              && mayHaveSnapshot(staged)) {
-            readSnapshot(staged);
-          }
-          if (wanted.getIsStateStoreRead() && wanted.getOthersCount() == 0) {
-            readState(staged);
-          }
-          return staged
-              .setIsSnapshotExact(tables.snapshots().isPresent())
-              .setIsStateExact(tables.states().isPresent());
-        },
-        () -> probe(wanted.getId()));
+    return calls.run(_ -> readOnce(wanted, from, places), () -> probe(wanted.getId()));
+  }
+
+  private StagedId.Builder readOnce(StagedId wanted, long from, PlaceListener places) {
+    StagedId.Builder staged = wanted.toBuilder();
+    if (wanted.getIsJournalRead() && !isScanned(wanted)) {
+      staged.clearHistory().clearEvents().clearSnapshots().setReadFrom(from);
+      if (tables.events().isPresent()) {
+        tables.readHistory(staged, from, places);
+      } else {
+        readHistory(staged);
+      }
+    }
+    if (wanted.getIsSnapshotStoreRead()
+        && staged.getSnapshotsCount() == 0
+        && mayHaveSnapshot(staged)) {
+      readSnapshot(staged);
+    }
+    if (wanted.getIsStateStoreRead() && wanted.getOthersCount() == 0) {
+      readState(staged);
+    }
+    return staged
+        .setIsSnapshotExact(tables.snapshots().isPresent())
+        .setIsStateExact(tables.states().isPresent());
   }
 
   /** An id that has saved a snapshot after the scan of the events is read again. */
@@ -166,21 +165,18 @@ public final class EntityReads {
       EventPages pages = new EventPages(fragments.spool());
       UnaryOperator<PersistentRepr> timed = times.of(id, from, highest);
       Set<String> spellings = new ConcurrentSkipListSet<>(Set.of(id));
+      Consumer<PersistentRepr> add =
+          event -> {
+            if (checksSpellings && spellings.size() == 1) {
+              spellings.add(event.persistenceId());
+            }
+            fragments.addEvent(id, pages, record(timed.apply(event)));
+          };
       // A replay of JDBC 1.1 may end at a gap, so the next one goes on behind it.
       for (long next = from, before = 0;
           next > before && next <= highest;
           before = next, next = pages.last() + 1) {
-        source.replay(
-            id,
-            next,
-            highest,
-            Long.MAX_VALUE,
-            event -> {
-              if (checksSpellings && spellings.size() == 1) {
-                spellings.add(event.persistenceId());
-              }
-              fragments.addEvent(id, pages, record(timed.apply(event)));
-            });
+        source.replay(id, next, highest, Long.MAX_VALUE, add);
       }
       if (spellings.size() > 1) {
         throw new RefusedIdException(SourceSpellings.mixed(spellings));

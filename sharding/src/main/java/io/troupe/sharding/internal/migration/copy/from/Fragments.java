@@ -16,7 +16,7 @@ import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.nio.charset.StandardCharsets;
 
 /** Stages what was read from a source, and refuses what the store would not take. Thread-safe. */
-record Fragments(Spool spool, int maxObjectBytes) {
+public record Fragments(Spool spool, int maxObjectBytes) {
   /** A command holds at most so many bytes beside an object and its texts. */
   private static final int COMMAND_BYTES = 64;
 

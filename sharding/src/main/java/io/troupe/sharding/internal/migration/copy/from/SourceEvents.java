@@ -36,17 +36,10 @@ public interface SourceEvents {
           highest(id);
         }
         LongAdder replayed = new LongAdder();
+        Consumer<PersistentRepr> counted = each.andThen(_ -> replayed.increment());
         CompletableFuture<?> end =
             journal
-                .replayStored(
-                    id,
-                    from,
-                    to,
-                    max,
-                    event -> {
-                      each.accept(event);
-                      replayed.increment();
-                    })
+                .replayStored(id, from, to, max, counted)
                 .orElseThrow(() -> new Refusal("the journal is a proxy: name the journal itself"))
                 .toCompletableFuture();
         awaitWhileGrowing(end, replayed);

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.migration.copy.store;
 
+import static java.util.stream.Gatherers.windowFixed;
+
 import io.troupe.sharding.internal.base.pekko.RememberedByPekko;
 import io.troupe.sharding.internal.migration.copy.core.Entity;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
@@ -42,18 +44,17 @@ record RememberedEntities(StoreRecords store, StoredObjects objects) {
     entity
         .remembered()
         .ifPresent(one -> change(one.getType(), Set.of(one.getEntityId()), /* forget= */ false));
-    typeOf(entity)
-        .ifPresent(type -> {
-          Set<String> now = new HashSet<>();
-          replay(
-              entity.id(),
-              entity.snapshots().findFirst().or(() -> store.snapshotFrom(entity.id(), 0)),
-              stored -> RememberedByPekko.apply(stored, now));
-          Set<String> stopped = new HashSet<>(entity.staged().getRememberedBeforeList());
-          stopped.removeAll(now);
-          change(type, stopped, /* forget= */ true);
-          change(type, now, /* forget= */ false);
-        });
+    String type = typeOf(entity).orElse(null);
+    if (type != null) {
+      Set<String> now = new HashSet<>();
+      Optional<Snapshot> snapshot =
+          entity.snapshots().findFirst().or(() -> store.snapshotFrom(entity.id(), 0));
+      replay(entity.id(), snapshot, stored -> RememberedByPekko.apply(stored, now));
+      Set<String> stopped = new HashSet<>(entity.staged().getRememberedBeforeList());
+      stopped.removeAll(now);
+      change(type, stopped, /* forget= */ true);
+      change(type, now, /* forget= */ false);
+    }
   }
 
   private static Optional<String> typeOf(Entity entity) {
@@ -79,14 +80,10 @@ record RememberedEntities(StoreRecords store, StoredObjects objects) {
         entityIds.stream()
             .collect(Collectors.groupingBy(id -> store.shards().numberOf(type + "|" + id)));
     for (List<String> ids : byShard.values()) {
-      for (int from = 0; from < ids.size(); from += ENTITIES_IN_COMMAND) {
-        Remember.Builder some =
-            Remember.newBuilder()
-                .setType(type)
-                .setForget(forget)
-                .addAllEntityIds(
-                    ids.subList(from, Math.min(ids.size(), from + ENTITIES_IN_COMMAND)));
-        store.write(type + "|" + ids.getFirst(), Command.newBuilder().setRemember(some));
+      for (List<String> some : ids.stream().gather(windowFixed(ENTITIES_IN_COMMAND)).toList()) {
+        Remember.Builder remember =
+            Remember.newBuilder().setType(type).setForget(forget).addAllEntityIds(some);
+        store.write(type + "|" + ids.getFirst(), Command.newBuilder().setRemember(remember));
       }
     }
   }

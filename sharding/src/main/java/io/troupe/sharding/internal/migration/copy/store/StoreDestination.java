@@ -33,6 +33,7 @@ import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
@@ -74,14 +75,11 @@ public final class StoreDestination implements Destination {
     this.erased = erased;
     this.run = run;
     EntityStops stops = BackupModule.stopsOf(Adapter.toTyped(system));
+    Consumer<List<String>> stop = ids -> Blocking.await(stops.stop(ids));
     this.store =
         records.isMirror()
             ? records
-            : new StoreRecords(
-                records.shards(),
-                records.leavesOutErased(),
-                ids -> Blocking.await(stops.stop(ids)),
-                0);
+            : new StoreRecords(records.shards(), records.leavesOutErased(), stop, 0);
     this.objects = new StoredObjects(system);
     this.states = new StoreStates(store, objects, stateStore);
     this.remembered = new RememberedEntities(store, objects);

@@ -74,15 +74,9 @@ public record StoreRecords(
   }
 
   public Done describe(String id) {
-    Reply reply =
-        Blocking.await(
-            shards
-                .of(id)
-                .newest(
-                    ReadNewest.newBuilder()
-                        .setPersistenceId(id)
-                        .setIsForCopy(true)
-                        .setAsksForErasures(true)));
+    ReadNewest.Builder query =
+        ReadNewest.newBuilder().setPersistenceId(id).setIsForCopy(true).setAsksForErasures(true);
+    Reply reply = Blocking.await(shards.of(id).newest(query));
     return reply.getDone().toBuilder().setNewest(Results.newest(reply)).build();
   }
 

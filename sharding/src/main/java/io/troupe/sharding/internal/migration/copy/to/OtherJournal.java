@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
@@ -102,19 +103,10 @@ final class OtherJournal implements Targets.Journal {
   public boolean has(String id, EventRecord record) {
     long number = record.getEvent().getSequenceNr();
     List<Object> wanted = replayOf(id, record);
-    List<Object> found = new ArrayList<>();
-    Blocking.await(
-        journal.replay(
-            id,
-            number,
-            number,
-            senderFor(id),
-            event -> {
-              if (!comparesWriters || record.getWriter().equals(event.writerUuid())) {
-                found.add(event.payload());
-              }
-            }));
-    return objects.areAllSame(wanted, found);
+    List<PersistentRepr> found = new ArrayList<>();
+    replay(id, number, number, found::add);
+    found.removeIf(event -> comparesWriters && !record.getWriter().equals(event.writerUuid()));
+    return objects.areAllSame(wanted, found.stream().map(PersistentRepr::payload).toList());
   }
 
   @Override
@@ -130,8 +122,10 @@ final class OtherJournal implements Targets.Journal {
     standIns.endWrite(id);
   }
 
-  private Optional<ActorRef> senderFor(String id) {
-    return isCassandra ? Optional.of(standIns.of(id)) : Optional.empty();
+  /** Returns the highest number. */
+  private long replay(String id, long from, long to, Consumer<PersistentRepr> each) {
+    Optional<ActorRef> sender = isCassandra ? Optional.of(standIns.of(id)) : Optional.empty();
+    return Blocking.await(journal.replay(id, from, to, sender, each));
   }
 
   /**
@@ -141,7 +135,7 @@ final class OtherJournal implements Targets.Journal {
    */
   private void recoverInCassandra(String id, long previous) {
     skipInCassandra(id, previous);
-    Blocking.await(journal.replay(id, previous + 1, Long.MAX_VALUE, senderFor(id), event -> {}));
+    replay(id, previous + 1, Long.MAX_VALUE, _ -> {});
   }
 
   /** The plugin lists only ids that have had an event 1, and finds no event beyond a gap. */
@@ -158,12 +152,9 @@ final class OtherJournal implements Targets.Journal {
   /** A journal learns a sequence number only from an event, which {@link #finish} then deletes. */
   private void appendPlaceholder(String id, long number) {
     String writer = UUID.randomUUID().toString();
-    write(
-        List.of(
-            withTags(
-                PersistentRepr.apply(
-                    PLACEHOLDER, number, id, "", false, ActorRef.noSender(), writer),
-                Set.of())));
+    PersistentRepr event =
+        PersistentRepr.apply(PLACEHOLDER, number, id, "", false, ActorRef.noSender(), writer);
+    write(List.of(withTags(event, Set.of())));
   }
 
   private PersistentRepr withTags(PersistentRepr event, Set<String> tags) {
@@ -202,18 +193,12 @@ final class OtherJournal implements Targets.Journal {
     String id = history.getPersistenceId();
     long[] last = {0};
     long[] count = {0};
-    long stored =
-        Blocking.await(
-            journal.replay(
-                id,
-                1,
-                Long.MAX_VALUE,
-                senderFor(id),
-                event -> {
-                  count[0] += event.sequenceNr() == last[0] ? 0 : 1; // an adapter may split it
-                  last[0] = event.sequenceNr();
-                }));
-    Targets.requireHighest(history, stored);
+    Consumer<PersistentRepr> each =
+        event -> {
+          count[0] += event.sequenceNr() == last[0] ? 0 : 1; // an adapter may split it
+          last[0] = event.sequenceNr();
+        };
+    Targets.requireHighest(history, replay(id, 1, Long.MAX_VALUE, each));
     if (count[0] != replayed) {
       throw new RefusedIdException(
           "the journal replays " + count[0] + " events instead of " + replayed);

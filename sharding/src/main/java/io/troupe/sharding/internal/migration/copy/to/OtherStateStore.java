@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.RefusedIdException;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
@@ -60,14 +61,11 @@ final class OtherStateStore implements Targets.States {
   }
 
   private void requireSame(GetObjectResult<Object> stored, StateRecord state) {
+    Predicate<Object> isOurs =
+        it -> objects.areSame(it, objects.payload("state", state.getState()));
     boolean isSame =
         state.hasState()
-            ? stored.revision() == state.getRevision()
-                && stored
-                    .value()
-                    .filter(
-                        value -> objects.areSame(value, objects.payload("state", state.getState())))
-                    .isPresent()
+            ? stored.revision() == state.getRevision() && stored.value().filter(isOurs).isPresent()
             : stored.value().isEmpty();
     if (!isSame) {
       throw new RefusedIdException(

@@ -42,17 +42,13 @@ record TableJournal(
   public boolean has(String id, EventRecord record) {
     long number = Entity.numberOf(record);
     List<EventRecord> found = new ArrayList<>();
-    tables
-        .reading(id)
-        .read(
-            id,
-            number,
-            number,
-            (_, row, isDeleted) -> {
-              if (!isDeleted && (!comparesWriters || row.getWriter().equals(record.getWriter()))) {
-                found.add(row);
-              }
-            });
+    EventTable.RowListener add =
+        (_, row, isDeleted) -> {
+          if (!isDeleted && (!comparesWriters || row.getWriter().equals(record.getWriter()))) {
+            found.add(row);
+          }
+        };
+    tables.reading(id).read(id, number, number, add);
     return found.stream()
         .anyMatch(theirs ->
             objects.areSameSerialized(record.getEvent().getEvent(), theirs.getEvent().getEvent())
