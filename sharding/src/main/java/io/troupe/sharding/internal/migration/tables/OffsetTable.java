@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The offsets of the class {@code Sequence} that Pekko Projections keeps. All methods block. */
-public final class OffsetTable {
+public record OffsetTable(Table table) {
   static final int MAX_ROWS = 10_000;
 
   /** The offset of one worker of a projection. */
@@ -20,12 +20,6 @@ public final class OffsetTable {
     public String name() {
       return projection + "/" + key;
     }
-  }
-
-  private final Table table;
-
-  OffsetTable(Table table) {
-    this.table = table;
   }
 
   /** Returns the tables that the settings for JDBC and Slick name, if this database has them. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * table, but only if the worker's slices have no such rows. So a cutover sets those rows aside,
  * under another name of the projection. All methods block.
  */
-public final class SliceOffsetTable {
+public record SliceOffsetTable(Table timestamps, Table others, R2dbcSettings settings) {
   private static final String ASIDE = "moved-to-troupe:";
 
   private static final Pattern RANGE = Pattern.compile("(?<!\\d)(\\d{1,4})-(\\d{1,4})$");
@@ -31,16 +31,6 @@ public final class SliceOffsetTable {
      * @param reachedMicros the worker's offset, since 1970
      */
     void found(String id, boolean isSkipped, long reachedMicros);
-  }
-
-  private final Table timestamps;
-  private final Table others;
-  private final R2dbcSettings settings;
-
-  SliceOffsetTable(Table timestamps, Table others, R2dbcSettings settings) {
-    this.timestamps = timestamps;
-    this.others = others;
-    this.settings = settings;
   }
 
   Watched watched() {

@@ -15,13 +15,9 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
 
 /** Turns records into the objects that other plugins take, and compares such objects. */
-public final class StoredObjects {
-  private final EventCodec events;
-  private final PayloadCodec payloads;
-
+public record StoredObjects(EventCodec events, PayloadCodec payloads) {
   public StoredObjects(ActorSystem system) {
-    this.events = new EventCodec(system);
-    this.payloads = new PayloadCodec(system);
+    this(new EventCodec(system), new PayloadCodec(system));
   }
 
   /** Returns an event as it is stored, without any adapter. */

@@ -17,21 +17,11 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 /**
  * Other plugins that have the store as it was at an earlier cut, as the destination of the changes
  * since then.
+ *
+ * @param cutoverMillis since when the plugins get their snapshots from the store
  */
-public final class ChangesDestination implements Destination {
-
-  private final PluginDestination plugins;
-  private final StoreRecords store;
-  private final long cutoverMillis;
-
-  /**
-   * @param cutoverMillis since when the plugins get their snapshots from the store
-   */
-  public ChangesDestination(PluginDestination plugins, StoreRecords store, long cutoverMillis) {
-    this.cutoverMillis = cutoverMillis;
-    this.plugins = plugins;
-    this.store = store;
-  }
+public record ChangesDestination(PluginDestination plugins, StoreRecords store, long cutoverMillis)
+    implements Destination {
 
   /** Stages a record of an increment. The records of one shard must follow each other. */
   public void stage(BackupRecord record, Staging staging) {

@@ -13,13 +13,10 @@ import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 
 /** The snapshot store of another plugin, as the destination of a copy. */
-final class OtherSnapshotStore implements Targets.Snapshots {
-  private final SnapshotClient store;
-  private final StoredObjects objects;
-
+record OtherSnapshotStore(SnapshotClient store, StoredObjects objects)
+    implements Targets.Snapshots {
   OtherSnapshotStore(ActorSystem system, String pluginId, StoredObjects objects) {
-    this.store = new SnapshotClient(system, pluginId, OtherPlugins.TIMEOUT);
-    this.objects = objects;
+    this(new SnapshotClient(system, pluginId, OtherPlugins.TIMEOUT), objects);
   }
 
   @Override
