@@ -128,9 +128,7 @@ public final class RowImport implements Closeable {
     return hasDeliveries;
   }
 
-  /**
-   * @param rest the copy of events, snapshots, states and remembered entities
-   */
+  /** Runs the import around the copy of events, snapshots, states and remembered entities. */
   public Copied run(StoreReader.Attempt<Copied> rest) throws IOException {
     if (hasDeliveries) {
       inTasks(
