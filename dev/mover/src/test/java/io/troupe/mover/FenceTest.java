@@ -102,10 +102,8 @@ class FenceTest {
       assertThatThrownBy(() -> Shop.execute(url, "DELETE FROM event_journal"))
           .hasStackTraceContaining("moved_to_troupe");
 
-      for (int plugin = 0; plugin < 3; plugin++) {
-        String sql = refusal(empty.admin().startMigration(_ -> {})).split("SQL first: ", 2)[1];
-        Shop.execute(url, sql);
-      }
+      Shop.execute(url, why.split("SQL first: ", 2)[1]);
+      assertThat(Shop.execute(url, OBJECTS)).isZero();
       assertThat(empty.moveIn().cents("anna")).isEqualTo(1);
     }
   }

@@ -15,6 +15,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.journal.ReadEventAdapter;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
+import org.apache.pekko.persistence.query.javadsl.DurableStateStoreQuery;
+import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
+import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -117,6 +122,36 @@ class ProjectionWorkersTest {
           .map(Migration.Worker::name)
           .containsExactly("totals/carts");
     }
+  }
+
+  @Test
+  void a_worker_of_durable_states_gets_no_offset_of_the_journal() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
+    }
+    try (ShopNode next = ShopNode.onTroupe(url, data).moveIn()) {
+      next.ledgers().add(Kind.TAGGED_STATE.id("a"), 1);
+      DurableStateStoreQuery<?> states =
+          DurableStateStoreRegistry.get(next.system())
+              .getDurableStateStoreFor(DurableStateStoreQuery.class, "jdbc-durable-state-store");
+      Offset last =
+          Waiting.get(
+                  states
+                      .currentChanges(Ledgers.STATE_TAG, Offset.noOffset())
+                      .runWith(Sink.last(), next.system()))
+              .offset();
+      store("notes", "0", ((Sequence) last).value());
+      store("unknown", "0", ((Sequence) last).value() + 1);
+
+      assertThat(done(next.admin().rollBack(Set.of(), Set.of("unknown"), _ -> {})).warnings())
+          .anyMatch(it -> it.contains("unknown/0") && it.endsWith("set its offset yourself"));
+    }
+    assertThat(
+            Shop.execute(
+                url,
+                "SELECT COUNT(*) FROM \"pekko_projection_offset_store\" WHERE \"current_offset\" ="
+                    + " '0' AND \"projection_name\" = 'notes'"))
+        .isOne();
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The {@link ChangeLog}s of all plugins, and what the record knows of their marks. Without triggers
@@ -29,7 +30,9 @@ record DatabaseMarks(WorkerRecord record, List<ChangeLog> logs) {
                     .formatted(
                         log.pluginId(),
                         Instant.ofEpochMilli(mark.getMigration()),
-                        String.join("; ", log.removal()))));
+                        logs.stream()
+                            .flatMap(it -> it.removal().stream())
+                            .collect(Collectors.joining("; ")))));
       }
     }
   }

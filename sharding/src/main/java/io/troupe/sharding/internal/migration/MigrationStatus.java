@@ -199,8 +199,8 @@ public final class MigrationStatus {
       }
       case CUT_OVER ->
           hasRefused
-              ? "stop whatever else writes to the database, remove its rows of the refused ids, and"
-                  + " run `troupe migrate verify`"
+              ? "see to the cause of each refused id in the database, and run `troupe migrate"
+                    + " verify`"
               : "send the requests to these nodes. Later, run `troupe migrate complete`, or `troupe"
                   + " migrate rollback`";
       case ROLLING_BACK -> "wait for the rollback: `troupe migrate rollback` shows its progress";

@@ -49,7 +49,7 @@ final class MigrationWorker implements Runnable {
   /** The dry runs get at most a twentieth of the time. */
   private static final int DRY_RUN_PAUSE_FACTOR = 20;
 
-  /** What works on one set of connections. A failure or a request begins with new ones. */
+  /** The objects that share one set of connections. A failure or a request begins with new ones. */
   private record Parts(
       OldDatabase database, DatabaseMarks marks, ForwardCopy forward, Cutover cutover) {}
 

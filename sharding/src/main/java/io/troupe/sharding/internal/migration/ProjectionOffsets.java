@@ -18,7 +18,7 @@ import org.apache.pekko.persistence.query.Offset;
 /** The offsets that projections keep in the journal's database, of all kinds. All methods block. */
 record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords store) {
   /**
-   * What a rollback does for a worker.
+   * The work of a rollback for one worker.
    *
    * @param move gives it an offset of the database; empty while it has not handled all events
    */

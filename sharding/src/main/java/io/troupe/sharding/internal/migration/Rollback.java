@@ -62,8 +62,8 @@ record Rollback(
   }
 
   /**
-   * What may refuse the rollback comes before the seal where it can, and so costs no write. The
-   * last changes come behind it, as the writers of an overloaded store break the cuts.
+   * A check that may refuse the rollback comes before the seal where it can, and so costs no write.
+   * The last changes come behind it, as the writers of an overloaded store break the cuts.
    */
   private void prepare(StepOptions options, Job job) throws IOException, InterruptedException {
     MigrationRecord now = marks.check(ChangeLog.CUT_OVER);

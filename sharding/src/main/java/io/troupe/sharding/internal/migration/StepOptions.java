@@ -5,7 +5,7 @@ import io.troupe.sharding.internal.proto.migration.MigrationRequest;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the operator allows one step. */
+/** The exceptions that the operator allows one step. */
 record StepOptions(MigrationRequest request) {
   static final StepOptions NONE = new StepOptions(MigrationRequest.getDefaultInstance());
 

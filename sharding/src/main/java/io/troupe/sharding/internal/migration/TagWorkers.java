@@ -21,6 +21,7 @@ import io.troupe.sharding.internal.node.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.migration.WorkerLag;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -129,9 +130,11 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
   }
 
   private boolean readsStates(Worker worker, Map<String, Offset> ends) {
-    Stream<NameColumn> tags =
-        database.tables().all(StateTable.class).stream().map(StateTable::tags);
-    return !ends.containsKey(worker.key()) && tags.anyMatch(column -> column.has(worker.key()));
+    return !ends.containsKey(worker.key()) && stateTags().anyMatch(it -> it.has(worker.key()));
+  }
+
+  private Stream<NameColumn> stateTags() {
+    return database.tables().all(StateTable.class).stream().map(StateTable::tags);
   }
 
   private List<OrderedEventTable> journals() {
@@ -225,15 +228,33 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
                 .filter(
                     tag -> store.anyEvent(StoreRecords.tagged(tag), offset - 1, offset, _ -> true))
                 .toList();
-    if (tags.isEmpty()
-        && journals().size() == 1
-        && ends.keySet().stream().noneMatch(tag -> hasEventAfter(tag, offset))) {
-      return Optional.of(journals().getFirst().lastOrdering());
+    if (tags.isEmpty()) {
+      return offsetOfUnknown(offset, ends);
     }
     return tags.stream()
         .filter(tag -> !hasEventAfter(tag, offset))
         .map(tag -> numberOf(ends.get(tag)))
         .min(Long::compare);
+  }
+
+  /** No event has this offset: it is that of a durable state, or of something that is gone. */
+  private Optional<Long> offsetOfUnknown(long offset, Map<String, Offset> ends) {
+    List<ReadByOffset> states = new ArrayList<>();
+    stateTags()
+        .forEach(column ->
+            column.list(tag -> {
+              if (!tag.isEmpty() && states.size() < CopyNotes.MAX_TAGS) {
+                states.add(ReadByOffset.newBuilder().setTag(tag).setOfStates(true).build());
+              }
+            }));
+    if (states.stream().anyMatch(feed -> store.anyEvent(feed, offset - 1, offset, _ -> true))) {
+      return Optional.of(0L);
+    }
+    boolean hasAllEvents =
+        states.isEmpty()
+            && journals().size() == 1
+            && ends.keySet().stream().noneMatch(tag -> hasEventAfter(tag, offset));
+    return hasAllEvents ? Optional.of(journals().getFirst().lastOrdering()) : Optional.empty();
   }
 
   private boolean hasEventAfter(String tag, long offset) {

@@ -169,7 +169,7 @@ public final class Copies {
   }
 
   /**
-   * What a round of a migration reads.
+   * The part of the source that a round of a migration reads.
    *
    * @param changed empty for all ids
    * @param reading runs all reading of the source, which has ended before the first write

@@ -14,9 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a migration keeps in the database of one plugin. Triggers note each changed id in a table of
- * changes, in the writer's transaction. The fence is a constraint by which that table refuses all
- * rows, and so all writers. A table with one row has the {@link DatabaseMark}.
+ * The tables and triggers that a migration keeps in the database of one plugin. Triggers note each
+ * changed id in a table of changes, in the writer's transaction. The fence is a constraint by which
+ * that table refuses all rows, and so all writers. A table with one row has the {@link
+ * DatabaseMark}.
  *
  * <p>After {@link #take}, each transaction on the plugin's tables fails unless the mark is as this
  * object has left it. One thread calls it; all methods block.

@@ -56,8 +56,7 @@ final class LegacyTables {
     @Override
     void readContent(Transaction.Row row, EventRecord.Builder record) {
       try {
-        LegacyMessage message =
-            LegacyMessage.parseFrom(table.payload(row, "message", 6));
+        LegacyMessage message = LegacyMessage.parseFrom(table.payload(row, "message", 6));
         Event.Builder event = record.setWriter(message.getWriter()).getEventBuilder();
         event.setTimestamp(Math.max(0, message.getTimestamp())).setManifest(message.getManifest());
         if (message.hasEvent()) {
