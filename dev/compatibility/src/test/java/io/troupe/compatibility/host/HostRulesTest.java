@@ -69,7 +69,6 @@ class HostRulesTest {
             "JdbcTables java.sql",
             "Machine java.management",
             "R2dbcTables java.sql",
-            "Table java.sql",
             "Transaction java.sql");
   }
 

@@ -200,7 +200,7 @@ public final class MigrationStatus {
       case CUT_OVER ->
           hasRefused
               ? "see to the cause of each refused id in the database, and run `troupe migrate"
-                    + " verify`"
+                  + " verify`"
               : "send the requests to these nodes. Later, run `troupe migrate complete`, or `troupe"
                   + " migrate rollback`";
       case ROLLING_BACK -> "wait for the rollback: `troupe migrate rollback` shows its progress";

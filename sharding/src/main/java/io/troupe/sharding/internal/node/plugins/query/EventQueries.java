@@ -171,7 +171,7 @@ public final class EventQueries {
           throw new IllegalArgumentException(
               "a projection has a TimestampOffset, which R2DBC's offset store would prefer to"
                   + " Troupe's offsets at each start: delete its rows in the table of timestamp"
-                  + " offsets, and store the offset that ShardingAdmin.offsetAfterCopy gives");
+                  + " offsets, and store a new offset, as docs/migrate/moving.md says");
         }
         return SliceOffsets.translate(notes, which.query().getSlices(), time);
       });
