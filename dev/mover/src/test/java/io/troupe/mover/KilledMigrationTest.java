@@ -87,9 +87,8 @@ class KilledMigrationTest {
       untilAnswer("status", "lag=Optional\\[PT[01][.S].*problem=Optional.empty");
 
       try (Connection lock =
-          lock(
-              "pekko_projection_offset_store IN EXCLUSIVE MODE")) { // holds the rollback up behind
-                                                                    // its seal
+          lock("pekko_projection_offset_store IN EXCLUSIVE MODE")) { // holds the rollback up behind
+        // its seal
         askWithoutWaiting("rollback");
         killWorkerAt("phase=ROLLING_BACK");
         lock.rollback();

@@ -137,7 +137,7 @@ record Cutover(
     boolean hasChanged = forward.catchUp(ChangeLog.FOLLOWING, /* comparesAll= */ false, job);
     if (hasChanged || !marks.logs().isEmpty()) {
       record.show(new Progress("checking that the database has stopped changing", 0, 0));
-      Thread.sleep(QUIET);
+      Thread.sleep(marks.logs().isEmpty() ? QUIET : QUIET.minus(forward.sinceLastRead()));
       if (forward.catchUp(ChangeLog.FOLLOWING, /* comparesAll= */ false, job)) {
         throw new Refusal("the database still changes: stop all nodes of the old cluster first");
       }

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.migration.tables.ChangeLog.Change;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +32,7 @@ final class ForwardCopy {
   /** The number of this object's seal, by which the shards refuse all earlier copies; 0 before. */
   private long worker;
 
+  private long readNanos;
   private volatile boolean hasChanged;
 
   ForwardCopy(Copies copies, WorkerRecord record, OldDatabase database, DatabaseMarks marks) {
@@ -60,6 +62,11 @@ final class ForwardCopy {
     return hasChanged;
   }
 
+  /** Returns the time since the last round has asked the database for its changes. */
+  Duration sinceLastRead() {
+    return Duration.ofNanos(record.nowNanos() - readNanos);
+  }
+
   /** Returns false if it may have left changes to the next round. */
   private boolean round(String phase, boolean comparesAll, boolean retriesRefused, Job job)
       throws IOException {
@@ -68,6 +75,7 @@ final class ForwardCopy {
     boolean isWhole = comparesAll || now.getComparesAll();
     Map<ChangeLog, List<Change>> rows = new HashMap<>();
     marks.logs().forEach(log -> rows.put(log, log.changes(MAX_CHANGES)));
+    readNanos = record.nowNanos();
     ChangedIds changed = idsOf(rows, now.getRefusedMap().keySet(), retriesRefused);
     Refusals refusals = new Refusals("See to their cause in the database");
     List<String> warnings = new ArrayList<>(now.getWarningsList());
