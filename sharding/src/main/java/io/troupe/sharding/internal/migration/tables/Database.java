@@ -49,7 +49,7 @@ final class Database implements AutoCloseable {
   private final Connections connections;
   private final Semaphore turns = new Semaphore(MAX_CONNECTIONS);
   private final Product product;
-  private final Optional<Dialect> dialect;
+  private final @Nullable Dialect dialect;
   private volatile @Nullable BiConsumer<Transaction, Mode> guard;
 
   Database(String pluginId, Connections connections) {
@@ -62,7 +62,7 @@ final class Database implements AutoCloseable {
               about.getDatabaseProductName(),
               about.getDatabaseMajorVersion(),
               about.getIdentifierQuoteString());
-      this.dialect = Dialect.of(product.name());
+      this.dialect = Dialect.of(product.name()).orElse(null);
     } catch (SQLException e) {
       close();
       throw new IllegalStateException(
@@ -81,12 +81,12 @@ final class Database implements AutoCloseable {
 
   /** Returns nothing if a migration has no triggers for this product. */
   Optional<Dialect> dialect() {
-    return dialect;
+    return Optional.ofNullable(dialect);
   }
 
   /** Returns whether the statements that read and write payloads are made for this product. */
   boolean isServed() {
-    return dialect.isPresent() || product().equals("H2");
+    return dialect != null || product().equals("H2");
   }
 
   /** Returns whether a query can run while another one of its transaction has rows to come. */
@@ -147,11 +147,11 @@ final class Database implements AutoCloseable {
     try {
       connection.setAutoCommit(false); // also keeps PostgreSQL's driver from loading all rows
       Transaction transaction = new Transaction(connection, nestsQueries());
-      if (dialect.isPresent()) {
+      if (dialect != null) {
         if (connection.getNetworkTimeout() == 0) {
           connection.setNetworkTimeout(Runnable::run, (int) MAX_SILENCE.toMillis());
         }
-        transaction.execute(dialect.get().begin(mode, product.version()));
+        transaction.execute(dialect.begin(mode, product.version()));
       } else if (mode == Mode.SNAPSHOT) {
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
       }

@@ -38,14 +38,14 @@ public final class EventStorage {
 
   private final Plugins plugins;
   private final TypesOnPekko onPekko;
-  private final Optional<String> refusal;
+  private final @Nullable String refusal;
   private final EventCodec codec;
   private final Appends appends;
   private final Pending pending;
   private final EventWrite.Setup writing;
 
   private EventStorage(ActorSystem system, Config config, String id) {
-    this.refusal = StandIns.refusal(system.settings().config(), config, id);
+    this.refusal = StandIns.refusal(system.settings().config(), config, id).orElse(null);
     this.plugins = Plugins.of(system, id);
     this.onPekko = new TypesOnPekko(system, id, PluginKind.JOURNAL);
     this.codec = new EventCodec(system);
@@ -242,8 +242,8 @@ public final class EventStorage {
   }
 
   private void requireCopied(Optional<Recovery.Takeover> takeover) {
-    if (refusal.isPresent()) {
-      throw new TroupeConfigurationException(refusal.get());
+    if (refusal != null) {
+      throw new TroupeConfigurationException(refusal);
     } else if (takeover.orElse(null) instanceof SnapshotStorage.Refused refused) {
       throw new TroupeConfigurationException(refused.why());
     }

@@ -27,6 +27,7 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.OptionConverters;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
@@ -35,7 +36,7 @@ public final class SnapshotStorage {
   /** Has the journal fail a recovery, too, which goes on if its snapshot is optional. */
   record Refused(String why) implements Recovery.Takeover {}
 
-  private final Optional<String> refusal;
+  private final @Nullable String refusal;
   private final Plugins plugins;
   private final TypesOnPekko onPekko;
   private final PayloadCodec payloads;
@@ -44,7 +45,7 @@ public final class SnapshotStorage {
   /** Makes the storage of the snapshot store with this section and id. */
   public SnapshotStorage(ActorSystem system, Config config, String id) {
     PluginIds.check(config, id, PluginKind.SNAPSHOTS);
-    this.refusal = StandIns.refusal(system.settings().config(), config, id);
+    this.refusal = StandIns.refusal(system.settings().config(), config, id).orElse(null);
     this.plugins = Plugins.of(system, id);
     this.onPekko = new TypesOnPekko(system, id, PluginKind.SNAPSHOTS);
     this.payloads = new PayloadCodec(system);
@@ -58,10 +59,10 @@ public final class SnapshotStorage {
   public void recover(RecoveryMessages.Load load, ActorRef actor) {
     String id = load.persistenceId();
     Recovery recovery = plugins.recoveries().beginSnapshot(actor, id);
-    if (refusal.isPresent()) {
+    if (refusal != null) {
       recovery.tell(
-          RecoveryMessages.loadFailed(new TroupeConfigurationException(refusal.get())),
-          new Recovery.LoadedSnapshot(new Refused(refusal.get()), 0));
+          RecoveryMessages.loadFailed(new TroupeConfigurationException(refusal)),
+          new Recovery.LoadedSnapshot(new Refused(refusal), 0));
       return;
     } else if (load.wantsNone()) {
       recovery.tell(RecoveryMessages.loaded(load, Optional.empty()));
