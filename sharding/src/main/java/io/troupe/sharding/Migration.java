@@ -27,8 +27,8 @@ import java.util.TreeMap;
  * @param refused the persistence ids that are not copied, with the reasons; at most 1,000
  * @param warnings sentences that say what is left behind
  * @param hasTriggers whether the database notes its changes, and is fenced from the cutover on
- * @param workers before the cutover, those of the projections; at most 200, first those with a
- *     problem
+ * @param workers before the cutover, how many events each {@code PROJECTION/KEY} has yet to handle,
+ *     counted up to 1,000; at most 200 workers, first those that hold the cutover up
  * @param obstacles sentences that say why a cutover would be refused now
  * @param offsets after a rollback, the database's offset of each tag's last event
  * @param statements SQL that the owner of the tables must run, as the plugin's user lacks the
@@ -45,22 +45,11 @@ public record Migration(
     SortedMap<String, String> refused,
     List<String> warnings,
     boolean hasTriggers,
-    List<Worker> workers,
+    SortedMap<String, Long> workers,
     List<String> obstacles,
     SortedMap<String, String> offsets,
     List<String> statements,
     String next) {
-
-  /**
-   * A worker of a projection that keeps its offset in the database.
-   *
-   * @param name {@code PROJECTION/KEY}
-   * @param lag how many events it has yet to handle, counted up to {@value #MAX_LAG}
-   * @param problem why it holds the cutover up
-   */
-  public record Worker(String name, long lag, Optional<String> problem) {
-    public static final int MAX_LAG = 1_000;
-  }
 
   /** The phases. Later releases may add some. */
   public enum Phase {
@@ -111,7 +100,7 @@ public record Migration(
   public Migration {
     refused = Collections.unmodifiableSortedMap(new TreeMap<>(refused));
     warnings = List.copyOf(warnings);
-    workers = List.copyOf(workers);
+    workers = Collections.unmodifiableSortedMap(new TreeMap<>(workers));
     obstacles = List.copyOf(obstacles);
     offsets = Collections.unmodifiableSortedMap(new TreeMap<>(offsets));
     statements = List.copyOf(statements);

@@ -387,7 +387,7 @@ public final class ShardingAdmin implements Extension {
   /**
    * Does the same, and does not wait for some workers of projections, such as retired ones.
    *
-   * @param leftWorkers {@linkplain Migration.Worker#name names of workers}, or of whole projections
+   * @param leftWorkers {@linkplain Migration#workers names of workers}, or of whole projections
    */
   public CompletionStage<AdminResult<Migration>> cutOver(
       Set<Migration.Option> options, Set<String> leftWorkers, Consumer<Progress> progress) {

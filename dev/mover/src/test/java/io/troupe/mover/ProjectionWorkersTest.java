@@ -10,6 +10,7 @@ import io.troupe.sharding.Migration;
 import io.troupe.sharding.Migration.Option;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
@@ -105,7 +106,7 @@ class ProjectionWorkersTest {
     Shop.execute(url, "INSERT INTO \"event_tag\" VALUES (1, 'first')");
     store("totals", "main", 1);
     try (ShopNode next = ShopNode.onTroupe(url, data)) {
-      assertThat(next.start().workers()).map(Migration.Worker::lag).containsExactly(1L);
+      assertThat(next.start().workers()).containsExactly(Map.entry("totals/main", 1L));
       assertThat(refusal(next.cutOver(Option.UNVERIFIED))).contains("reads none of [carts]");
     }
   }
@@ -118,9 +119,7 @@ class ProjectionWorkersTest {
     store("totals", "carts", 1);
     String capitals = "pekko.projection.jdbc.offset-store.table = Pekko_Projection_Offset_Store";
     try (ShopNode next = ShopNode.onTroupe(url, data, capitals)) {
-      assertThat(next.start().workers())
-          .map(Migration.Worker::name)
-          .containsExactly("totals/carts");
+      assertThat(next.start().workers()).containsOnlyKeys("totals/carts");
     }
   }
 
@@ -169,13 +168,22 @@ class ProjectionWorkersTest {
       Migration now = next.start();
 
       assertThat(now.workers())
-          .map(it -> it.name() + " " + it.lag() + " " + it.problem().isPresent())
-          .containsExactlyInAnyOrder(
-              "retired/carts 2 true",
-              "retired/by-number 1 true",
-              "totals/by-number 0 false",
-              "notes/notes 0 false",
-              "foreign/orders 0 true");
+          .isEqualTo(
+              Map.of(
+                  "retired/carts",
+                  2L,
+                  "retired/by-number",
+                  1L,
+                  "totals/by-number",
+                  0L,
+                  "notes/notes",
+                  0L,
+                  "foreign/orders",
+                  0L));
+      assertThat(now.obstacles())
+          .filteredOn(it -> it.startsWith("the worker "))
+          .map(it -> it.split("[ :]", -1)[2])
+          .containsExactlyInAnyOrder("retired/carts", "retired/by-number", "foreign/orders");
       assertThat(now.obstacles()).hasSize(4).first().asString().contains("not verified");
       assertThat(now.obstacles()).anyMatch(it -> it.endsWith("--leave-worker retired/carts"));
       assertThat(refusal(cutOver(next, "retierd", "foreign")))

@@ -5,6 +5,7 @@ import io.troupe.cli.client.Job;
 import io.troupe.cli.client.Json;
 import io.troupe.cli.console.Printer;
 import java.util.Locale;
+import java.util.Map;
 
 /** Puts the state of a migration into words. */
 final class MigrationReport {
@@ -38,13 +39,13 @@ final class MigrationReport {
     if (migration.path("refusedCount").asInt() > 0) {
       out.warning("refused ids: " + migration.path("refusedCount").asInt());
     }
-    for (JsonNode worker : migration.path("workers")) {
-      long lag = worker.path("lag").asLong();
+    for (Map.Entry<String, JsonNode> worker : migration.path("workers").properties()) {
+      long lag = worker.getValue().asLong();
       out.line(
           String.format(
               Locale.ROOT,
               "worker %s: %s%,d events behind",
-              worker.path("name").asText(),
+              worker.getKey(),
               lag == MAX_LAG ? "at least " : "",
               lag));
     }

@@ -12,12 +12,14 @@ import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
 import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
 import io.troupe.sharding.internal.proto.migration.MigrationStep;
 import io.troupe.sharding.internal.proto.migration.MigrationVerification;
+import io.troupe.sharding.internal.proto.migration.WorkerLag;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Tells the operator what the record of a migration means. */
@@ -47,12 +49,8 @@ public final class MigrationStatus {
         warningsOf(record),
         record.getMarksCount() > 0,
         record.getWorkersList().stream()
-            .map(it ->
-                new Migration.Worker(
-                    it.getName(),
-                    it.getLag(),
-                    Optional.of(it.getProblem()).filter(why -> !why.isEmpty())))
-            .toList(),
+            .collect(
+                Collectors.toMap(WorkerLag::getName, WorkerLag::getLag, Math::max, TreeMap::new)),
         record.getPhase() == Phase.FOLLOWING
             ? obstacles(record, StepOptions.NONE).toList()
             : List.of(),

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.migration;
 
 import com.typesafe.config.Config;
-import io.troupe.sharding.Migration;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.tables.OffsetTable;
 import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
@@ -17,6 +16,9 @@ import org.apache.pekko.persistence.query.Offset;
 
 /** The offsets that projections keep in the journal's database, of all kinds. All methods block. */
 record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords store) {
+  /** The lag of a worker is counted no further. */
+  static final int MAX_LAG = 1_000;
+
   /**
    * The work of a rollback for one worker.
    *
@@ -32,7 +34,7 @@ record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords 
   static WorkerLag lag(Worker worker, long events, String problem) {
     return WorkerLag.newBuilder()
         .setName(worker.name())
-        .setLag(Math.min(events, Migration.Worker.MAX_LAG))
+        .setLag(Math.min(events, MAX_LAG))
         .setProblem(problem)
         .build();
   }

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.migration;
 
-import io.troupe.sharding.Migration;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.tables.OffsetTable.Worker;
 import io.troupe.sharding.internal.migration.tables.SliceOffsetTable;
@@ -39,7 +38,7 @@ record SliceWorkers(SliceOffsetTable table, StoreRecords store) {
     feedsOf(worker)
         .forEach(feed ->
             table.listUnhandled(
-                worker.projection(), feed, Migration.Worker.MAX_LAG, (_, _, _) -> count[0]++));
+                worker.projection(), feed, ProjectionOffsets.MAX_LAG, (_, _, _) -> count[0]++));
     return ProjectionOffsets.lag(
         worker, count[0], count[0] == 0 ? "" : "it has not handled all events of its slices");
   }

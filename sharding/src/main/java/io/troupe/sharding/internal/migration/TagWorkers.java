@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.migration;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.Migration;
 import io.troupe.sharding.internal.base.pekko.JournalClient;
 import io.troupe.sharding.internal.migration.copy.Copies;
 import io.troupe.sharding.internal.migration.copy.core.StoredObjects;
@@ -158,7 +157,7 @@ record TagWorkers(ActorSystem system, OldDatabase database, StoreRecords store) 
             count[0]++;
           }
         },
-        () -> count[0] < Migration.Worker.MAX_LAG);
+        () -> count[0] < ProjectionOffsets.MAX_LAG);
     return count[0];
   }
 

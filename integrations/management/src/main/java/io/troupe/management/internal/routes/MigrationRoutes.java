@@ -48,7 +48,7 @@ public final class MigrationRoutes {
 
   public void addTo(Router router) {
     // Answers the migration: `{phase, node, progress, lagMillis, problem, verification,
-    // refusedCount, refused{id: reason}, warnings[], hasTriggers, workers[{name, lag, problem}],
+    // refusedCount, refused{id: reason}, warnings[], hasTriggers, workers{name: lag},
     // obstacles[],
     // offsets{tag: offset}, statements[], next}`.
     // Ids, tags and values need the role read. See docs/migrate/steps.md.

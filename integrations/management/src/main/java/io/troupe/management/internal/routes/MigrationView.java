@@ -25,13 +25,11 @@ record MigrationView(
     Map<String, String> refused,
     List<String> warnings,
     boolean hasTriggers,
-    List<WorkerView> workers,
+    Map<String, Long> workers,
     List<String> obstacles,
     Map<String, String> offsets,
     List<String> statements,
     String next) {
-
-  record WorkerView(String name, long lag, @Nullable String problem) {}
 
   record VerificationView(
       boolean passed,
@@ -69,10 +67,7 @@ record MigrationView(
         showsData ? now.refused() : Map.of(),
         showsData ? now.warnings() : List.of(),
         now.hasTriggers(),
-        now.workers().stream()
-            .filter(_ -> showsData)
-            .map(it -> new WorkerView(it.name(), it.lag(), it.problem().orElse(null)))
-            .toList(),
+        showsData ? now.workers() : Map.of(),
         now.obstacles().stream()
             .map(why -> showsData ? why : "an obstacle that the role read shows")
             .toList(),
