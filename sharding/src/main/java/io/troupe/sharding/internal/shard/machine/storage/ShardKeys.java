@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.persistence.JournalException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -14,9 +15,21 @@ import java.util.stream.Stream;
 public record ShardKeys(int shard) {
   static final int PREFIX_BYTES = Integer.BYTES + 1;
 
-  /** Returns what all keys of the shard begin with. */
+  /** Returns what all keys of the shard begin with, except those of its blocks. */
   public byte[] all() {
     return ByteBuffer.allocate(Integer.BYTES).putInt(shard).array();
+  }
+
+  /**
+   * Returns what the keys of the shard's blocks of events begin with: its number, and a high bit.
+   */
+  public byte[] allBlocks() {
+    return ByteBuffer.allocate(Integer.BYTES).putInt(shard | Integer.MIN_VALUE).array();
+  }
+
+  /** Returns {@link #all} and {@link #allBlocks}, which together cover the shard. */
+  public List<byte[]> prefixes() {
+    return List.of(all(), allBlocks());
   }
 
   /** The key of the last index that was applied. */
