@@ -6,6 +6,9 @@ package io.troupe.actors.spi;
  * Compatibility#OLDEST}. Only levels are stored and sent, so the names of features are free.
  */
 public enum Feature {
+  /** Bulk connections and {@link BulkCalls}; a state is sent before its length is known. */
+  BULK,
+
   /** The ring group keeps the key of the audit trail, and backups carry it. */
   AUDIT_KEY,
 

@@ -148,6 +148,9 @@ public interface ReplicaHost {
    */
   void tell(NodeId peer, String path, Object message);
 
+  /** Returns the calls to other nodes whose requests or answers are large. */
+  BulkCalls bulkCalls();
+
   /** Sets which nodes this one turns away. Call it before the node runs. */
   void filterPeers(PeerFilter filter);
 

@@ -197,7 +197,7 @@ final class Follower implements RaftRole {
     } else if (stored.complete()) {
       context.installSnapshot(stored.file());
       context.outbox.send(leader, accepted(snapshotRound, position.index()));
-    } else if (stored.file().equals(leaderSends)) {
+    } else if (leaderSends != null && stored.file().isSameAs(leaderSends)) {
       context.outbox.sendInParallel(
           leader,
           new SnapshotChunkAccepted(context.term(), snapshotRound, position, stored.nextOffset()));

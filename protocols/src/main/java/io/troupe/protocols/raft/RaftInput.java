@@ -77,7 +77,8 @@ public sealed interface RaftInput {
 
   /**
    * The shell has read more of a state, and sends no chunk to any follower until it has read all.
-   * It says so more often than {@link RaftSettings#diskStallTimeoutNanos}.
+   * It says so more often than {@link RaftSettings#diskStallTimeoutNanos}. It reads a state
+   * beforehand only below compatibility level 8.
    */
   record SnapshotBeingRead() implements RaftInput {}
 

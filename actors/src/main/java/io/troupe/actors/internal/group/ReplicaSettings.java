@@ -15,7 +15,8 @@ import java.util.Set;
  * @param maxFrameBytes commands in one frame, unless one alone is larger, in bytes
  * @param maxWritesInFlight frames neither durable here nor committed before a leader lets commands
  *     gather
- * @param snapshotChunkBytes bytes of a snapshot in one message
+ * @param snapshotChunkBytes bytes of a snapshot in one message, at least, and without a bulk
+ *     connection
  * @param mayBegin whether this node may help to begin a group, see {@link
  *     io.troupe.protocols.raft.RaftReplica}
  * @param announceLeaders whether changes of leadership are logged at the level INFO

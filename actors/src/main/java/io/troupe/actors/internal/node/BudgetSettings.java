@@ -25,6 +25,11 @@ record BudgetSettings(
     int journalEvents) {
   private static final String JOURNAL = "troupe.persistence.leveldb.journal";
 
+  /** Returns the bytes that other nodes' bulk calls may hold on this node. */
+  long bulkCallBytes() {
+    return Math.max(8 << 20, heap.budget(64 << 20));
+  }
+
   /** Logs the budgets that do not fit into the heap. */
   static void warnOfOversized(Config system) {
     Heap.oversizedBudgets(

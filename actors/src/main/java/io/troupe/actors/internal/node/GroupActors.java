@@ -12,11 +12,11 @@ import io.troupe.actors.internal.group.ReplicaStorage;
 import io.troupe.actors.internal.group.client.GuestActor;
 import io.troupe.actors.internal.group.client.LeadershipUsers;
 import io.troupe.actors.internal.group.log.LogBudget;
-import io.troupe.actors.internal.group.replica.CopyWindows;
 import io.troupe.actors.internal.group.replica.NodeResources;
 import io.troupe.actors.internal.group.replica.ReplicaActor;
 import io.troupe.actors.internal.group.replica.ReplicaDeletion;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
+import io.troupe.actors.internal.transport.BulkRoad;
 import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.spi.CopyProgress;
 import io.troupe.actors.spi.LogRoom;
@@ -55,7 +55,8 @@ final class GroupActors {
   private final Surroundings surroundings;
   private final NodeResources resources;
 
-  GroupActors(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
+  GroupActors(
+      TroupeSettings settings, Surroundings surroundings, Scheduler scheduler, BulkRoad bulk) {
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
     this.resources =
@@ -64,7 +65,7 @@ final class GroupActors {
                 budget.logBytes(), budget.heap(), budget.journalBytes(), budget.journalEvents()),
             new ByteBudget(budget.snapshotBytes()),
             new CatchUpPermits(surroundings::nanoTime),
-            new CopyWindows(budget.heap()),
+            bulk,
             new Deadlines(scheduler, surroundings::nanoTime),
             new ElectionStagger(surroundings.nanoTime()));
   }

@@ -11,10 +11,13 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.pekko.NodeContract;
+import io.troupe.actors.internal.transport.BulkRoad;
 import io.troupe.actors.internal.transport.MetNode;
+import io.troupe.actors.internal.transport.calls.ChunkedCalls;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.wire.Addressee;
+import io.troupe.actors.spi.BulkCalls;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.Contact;
@@ -87,6 +90,8 @@ public final class Node implements ReplicaHost, Extension {
   private final Map<NodeId, MetNode> met = new ConcurrentHashMap<>();
   private final PendingRequests pending = new PendingRequests();
   private final ByteBudget requests;
+  private final BulkRoad bulk;
+  private final BulkCalls bulkCalls;
   private final GroupActors actors;
   private final LocalGroups groups;
 
@@ -117,11 +122,32 @@ public final class Node implements ReplicaHost, Extension {
             consensus,
             system.dispatchers().lookup(TroupeDispatcher.DISK_MACHINES));
     this.pace = Pace.of(surroundings, scheduler, consensus, ofCallers);
-    this.actors = new GroupActors(settings, surroundings, scheduler);
+    this.bulk = new BulkRoad(settings.budget().heap(), surroundings::nanoTime);
+    this.bulkCalls = newBulkCalls();
+    this.actors = new GroupActors(settings, surroundings, scheduler, bulk);
     this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.modules().forEach(module -> module.attach(system, this));
     settings.nodeId().ifPresent(self -> run(self, configuredDirectory()));
+  }
+
+  private BulkCalls newBulkCalls() {
+    ExecutionContextExecutor io = system.dispatchers().lookup(TroupeDispatcher.IO);
+    return new ChunkedCalls(
+        new ChunkedCalls.Setup(
+            bulk,
+            this::isReachable,
+            surroundings::nanoTime,
+            (delay, tick) -> {
+              try {
+                scheduler.scheduleOnce(delay, tick, io);
+              } catch (IllegalStateException systemHasEnded) {
+                LOG.debug("bulk calls get no timeout any more", systemHasEnded);
+              }
+            },
+            io,
+            surroundings.currentTimeMillis() << 20,
+            settings.budget().bulkCallBytes()));
   }
 
   /**
@@ -173,7 +199,7 @@ public final class Node implements ReplicaHost, Extension {
       throw new IllegalStateException("this node is already running, as " + running.self());
     }
     BudgetSettings.warnOfOversized(system.settings().config());
-    NodeStart start = new NodeStart(system, surroundings, settings, direct, met);
+    NodeStart start = new NodeStart(system, surroundings, settings, direct, bulk, met);
     running = start.run(self, dataDir, isGuest, filter, requests, pending::register);
     pending.watch(system);
     CoordinatedShutdown.get(system)
@@ -260,6 +286,11 @@ public final class Node implements ReplicaHost, Extension {
   @Override
   public void onDirectFrame(Consumer<byte[]> receiver) {
     running().direct().ifPresent(port -> port.receiveFrames(receiver));
+  }
+
+  @Override
+  public BulkCalls bulkCalls() {
+    return bulkCalls;
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.troupe.actors.internal.pekko.ArteryShutdown;
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.pekko.SerializationCheck;
 import io.troupe.actors.internal.transport.ArteryReconnection;
+import io.troupe.actors.internal.transport.BulkRoad;
 import io.troupe.actors.internal.transport.Duplicates;
 import io.troupe.actors.internal.transport.GatewaySetup;
 import io.troupe.actors.internal.transport.Identity;
@@ -68,6 +69,7 @@ final class NodeStart {
   private final Surroundings surroundings;
   private final TroupeSettings settings;
   private final @Nullable DirectSettings direct;
+  private final BulkRoad bulk;
   private final Map<NodeId, MetNode> met;
 
   /**
@@ -78,11 +80,13 @@ final class NodeStart {
       Surroundings surroundings,
       TroupeSettings settings,
       @Nullable DirectSettings direct,
+      BulkRoad bulk,
       Map<NodeId, MetNode> met) {
     this.system = system;
     this.surroundings = surroundings;
     this.settings = settings;
     this.direct = direct;
+    this.bulk = bulk;
     this.met = met;
   }
 
@@ -178,6 +182,7 @@ final class NodeStart {
                 settings.gateway(),
                 surroundings,
                 port,
+                bulk,
                 peerFile,
                 artery,
                 support,

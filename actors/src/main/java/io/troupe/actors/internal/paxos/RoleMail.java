@@ -4,6 +4,7 @@ import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.transport.Recipient;
 import io.troupe.actors.internal.wire.ActorMessage;
+import io.troupe.actors.internal.wire.BulkChunk;
 import io.troupe.actors.internal.wire.ClientReply;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Item;
@@ -60,7 +61,7 @@ public final class RoleMail implements Recipient {
           deliver(
               List.of(register.message().receiver()),
               new RegisterInput.Received(from, register.message()));
-      case RaftItem _, ClientRequest _, ClientReply _, ActorMessage _ ->
+      case RaftItem _, ClientRequest _, ClientReply _, ActorMessage _, BulkChunk _ ->
           throw new IllegalArgumentException("not a Paxos message: " + item);
     }
   }

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.internal.wire.BulkChunk;
 import io.troupe.actors.internal.wire.CarriedOutcome.Reason;
 import io.troupe.actors.internal.wire.CarriedOutcome.Rejected;
 import io.troupe.actors.internal.wire.ClientReply;
@@ -70,6 +71,19 @@ final class Envelopes {
     }
     sender.get().onHistories(envelope.histories());
     return false;
+  }
+
+  /** Delivers the chunks of a bulk connection on its thread, without a turn of the gateway. */
+  void receiveBulk(Envelope envelope) {
+    sender(envelope)
+        .ifPresent(peer -> {
+          boolean takesRaft = peer.onHistories(envelope.histories());
+          for (Item item : envelope.items()) {
+            if (item instanceof BulkChunk || (takesRaft && item instanceof RaftItem)) {
+              recipients.deliver(envelope.from(), item);
+            }
+          }
+        });
   }
 
   void receive(Envelope envelope) {

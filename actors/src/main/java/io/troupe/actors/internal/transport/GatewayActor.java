@@ -59,6 +59,7 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
     setup.settings().contactPoints().forEach(handshake::discover);
     timers.startTimerWithFixedDelay(new Seek(), setup.settings().seekInterval());
     turns.start(this, self::tell);
+    setup.bulk().start(turns, peers, recipients, setup.level());
     setup.direct().ifPresent(port -> port.receive(this::onDirect));
     seekEarlierPeers();
   }
@@ -73,6 +74,7 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
     recipients.register(
         Addressee.SYSTEM_ACTORS, (from, item) -> delivery.tell((ActorMessage) item));
     port.setReachable(peers::isReachable);
+    port.receiveBulk(envelopes::receiveBulk);
     port.receiveHellos(context.getSelf()::tell);
   }
 

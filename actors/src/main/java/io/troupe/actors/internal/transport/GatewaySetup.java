@@ -16,6 +16,7 @@ import java.util.function.Consumer;
  *
  * @param surroundings the clock, and the links to other nodes through Artery
  * @param direct the port for direct connections, which are preferred to Artery
+ * @param bulk takes large chunks to other nodes
  * @param peerFile remembers the direct ports of other nodes, if this node has such a port
  * @param artery the streams of Artery, if they can be probed and replaced
  * @param support between this node and others
@@ -31,6 +32,7 @@ public record GatewaySetup(
     GatewaySettings settings,
     Surroundings surroundings,
     Optional<DirectPort> direct,
+    BulkRoad bulk,
     Optional<PeerFile> peerFile,
     Optional<ArteryStreams> artery,
     SupportTable support,

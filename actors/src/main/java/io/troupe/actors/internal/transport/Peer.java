@@ -287,14 +287,30 @@ final class Peer {
     return setup.support().given(node(), setup.surroundings().nanoTime());
   }
 
+  /** Returns whether a bulk connection to the node is open. Thread-safe. */
+  boolean hasBulkConnection() {
+    return links.hasBulk();
+  }
+
+  /** Sends an item over the bulk connection, or else runs {@code otherWay}. Thread-safe. */
+  void sendInBulk(Item item, Runnable onArrived, Runnable otherWay) {
+    envelopeOf(List.of(item), Optional.empty(), SharedRound.NONE)
+        .ifPresent(envelope -> links.sendInBulk(envelope, onArrived, otherWay));
+  }
+
   private void send(List<Item> what, Optional<Beat> beat, SharedRound round) {
+    envelopeOf(what, beat, round).ifPresent(links::send);
+  }
+
+  private Optional<Envelope> envelopeOf(List<Item> what, Optional<Beat> beat, SharedRound round) {
     int level = setup.level().level();
-    // The level may have risen while the node was lost.
-    if (understands(level)) {
-      long incarnation = setup.identity().incarnation();
-      Optional<HistoryNews> news = Optional.ofNullable(exchange).map(setup.staleDisks()::newsFor);
-      links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level, round, news));
+    if (!understands(level)) {
+      return Optional.empty(); // the level has risen while the node was lost
     }
+    long incarnation = setup.identity().incarnation();
+    Optional<HistoryNews> news = Optional.ofNullable(exchange).map(setup.staleDisks()::newsFor);
+    return Optional.of(
+        new Envelope(setup.self(), incarnation, node(), what, beat, level, round, news));
   }
 
   /** Ends the connections to the node. */

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.internal.transport.direct.BulkConnection;
 import io.troupe.actors.internal.transport.direct.DirectConnection;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.PeerHost;
@@ -25,6 +26,7 @@ final class PeerConnections implements PeerLink {
   private final ArteryLink artery;
   private final @Nullable PeerHost host;
   private final @Nullable DirectConnection direct;
+  private final @Nullable BulkConnection bulk;
   private final AtomicBoolean isUsed = new AtomicBoolean();
 
   /** The second connection, once it was asked for. Guarded by this. */
@@ -46,9 +48,11 @@ final class PeerConnections implements PeerLink {
       this.host = port.hostOf(hello.address());
       host.met(hello.incarnation());
       this.direct = port.connect(hello.node(), host, hello.direct().get());
+      this.bulk = port.connectForBulk(hello.node(), host, hello.direct().get());
     } else {
       this.host = null;
       this.direct = null;
+      this.bulk = null;
     }
     this.artery =
         new ArteryLink(
@@ -68,6 +72,20 @@ final class PeerConnections implements PeerLink {
     if (direct == null || !direct.send(envelope)) {
       artery.send(envelope);
     }
+  }
+
+  /** Tries the bulk connection only while the node's port is known to be in reach. */
+  void sendInBulk(Envelope envelope, Runnable onArrived, Runnable otherWay) {
+    noteUse();
+    if (bulk != null && direct != null && direct.present().isPresent()) {
+      bulk.send(envelope, onArrived, otherWay);
+    } else {
+      otherWay.run();
+    }
+  }
+
+  boolean hasBulk() {
+    return bulk != null && bulk.isOpen() && direct != null && direct.present().isPresent();
   }
 
   /** Sends a message to a system actor over the direct connection, or returns false. */
@@ -146,6 +164,9 @@ final class PeerConnections implements PeerLink {
     }
     if (direct != null) {
       direct.close();
+    }
+    if (bulk != null) {
+      bulk.close();
     }
     artery.close();
   }

@@ -5,6 +5,7 @@ import io.troupe.actors.internal.wire.Item;
 import io.troupe.protocols.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The groups, synods and registers of this node that take items from other nodes. */
 final class Recipients {
@@ -13,20 +14,28 @@ final class Recipients {
    */
   private final Map<Addressee, Recipient> all = new LinkedHashMap<>();
 
+  /** The same, for other threads than the gateway's. */
+  private final Map<Addressee, Recipient> shared = new ConcurrentHashMap<>();
+
   private final PeerStates peers = new PeerStates();
 
   void register(Addressee addressee, Recipient recipient) {
     all.put(addressee, recipient);
     recipient.registered(peers);
+    shared.put(addressee, recipient);
   }
 
   void remove(Addressee addressee) {
     all.remove(addressee);
+    shared.remove(addressee);
   }
 
-  /** Delivers an item. Returns false if its addressee does not run here. */
+  /**
+   * Delivers an item. Returns false if its addressee does not run here. Any thread may deliver to a
+   * group or to the bulk calls.
+   */
   boolean deliver(NodeId from, Item item) {
-    Recipient recipient = all.get(item.addressee());
+    Recipient recipient = shared.get(item.addressee());
     if (recipient != null) {
       recipient.receive(from, item);
     }

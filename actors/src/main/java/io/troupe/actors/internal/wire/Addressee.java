@@ -12,6 +12,9 @@ public record Addressee(Kind kind, GroupId name) {
   /** The receiver of each {@link ActorMessage}. */
   public static final Addressee SYSTEM_ACTORS = new Addressee(Kind.NODE, new GroupId("actors"));
 
+  /** The receiver of each {@link BulkChunk}. */
+  public static final Addressee BULK_CALLS = new Addressee(Kind.NODE, new GroupId("bulk-calls"));
+
   /** The kind of receiver; each kind has names of its own. */
   public enum Kind {
     GROUP,

@@ -2,7 +2,7 @@ package io.troupe.actors.internal.wire;
 
 /** One thing in an {@link Envelope}. */
 public sealed interface Item
-    permits RaftItem, ClientRequest, ClientReply, PaxosItem, RegisterItem, ActorMessage {
+    permits RaftItem, ClientRequest, ClientReply, PaxosItem, RegisterItem, ActorMessage, BulkChunk {
   /** Bytes that an item takes beyond its payload, ballots and texts, at most. */
   int OVERHEAD_BYTES = 320;
 

@@ -49,7 +49,10 @@ class CompletenessTest {
 
   static Stream<Enum<?>> everything_that_is_one_of_a_few() {
     return Stream.of(
-            Frame.Kind.values(), ClientRequest.Kind.values(), CarriedOutcome.Reason.values())
+            Frame.Kind.values(),
+            ClientRequest.Kind.values(),
+            BulkChunk.Kind.values(),
+            CarriedOutcome.Reason.values())
         .flatMap(Stream::of);
   }
 

@@ -172,6 +172,20 @@ public final class Samples {
             Optional.empty(),
             5,
             SharedRound.NONE));
+    all.put(
+        "BulkChunk",
+        new Envelope(
+            NODE,
+            5,
+            PEER,
+            List.of(
+                new BulkChunk(9, BulkChunk.Kind.REQUEST, "cut-page", 70_000, 65_536, bytes("part")),
+                new BulkChunk(9, BulkChunk.Kind.ANSWER, "", 4, 0, bytes("page")),
+                new BulkChunk(10, BulkChunk.Kind.FAILURE, "", 3, 0, bytes("why")),
+                new BulkChunk(11, BulkChunk.Kind.BUSY, "", 0, 0, Bytes.EMPTY)),
+            Optional.empty(),
+            8,
+            SharedRound.NONE));
     RunHistory history =
         new RunHistory(
             NODE, new UUID(1, -2), 5, true, List.of(new RunHistory.Run(3, 40)), /* settled= */ 2);
@@ -255,6 +269,14 @@ public final class Samples {
         new InstallSnapshot(
             7,
             new SnapshotFile(POSITION, MEMBERS, 65_541, 0xCAFE_BABE),
+            65_536,
+            bytes("state"),
+            43));
+    messages.put(
+        "InstallSnapshot-of-stream",
+        new InstallSnapshot(
+            7,
+            new SnapshotFile(POSITION, MEMBERS, 90_000, 0, (7L << 32) + 1, true),
             65_536,
             bytes("state"),
             43));

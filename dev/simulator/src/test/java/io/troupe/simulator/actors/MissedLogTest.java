@@ -52,7 +52,8 @@ class MissedLogTest extends StoreSteps {
       parcel.forEachRaftMessage((group, message) -> {
         if (message instanceof RaftMessage.InstallSnapshot chunk
             && group.value().startsWith("shard")) {
-          copies.computeIfAbsent(group, first -> new HashSet<>()).add(chunk.file());
+          Object name = chunk.file().stream() == 0 ? chunk.file() : chunk.file().stream();
+          copies.computeIfAbsent(group, first -> new HashSet<>()).add(name);
         }
       });
       return false;

@@ -169,7 +169,8 @@ final class MachineActor {
       case MachineCommand.TakeSnapshot take ->
           files.tell(new SnapshotCommand.Save(take.position(), _ -> {}));
       case MachineCommand.Freeze freeze ->
-          files.tell(new SnapshotCommand.Frozen(freeze.position(), InputStream::nullInputStream));
+          files.tell(
+              new SnapshotCommand.Frozen(freeze.position(), InputStream::nullInputStream, 0));
       case MachineCommand.Compacted compacted -> files.tell(compacted.what());
       case MachineCommand.Apply _, MachineCommand.Query _ -> {
         command.giveUp(ReplicaMachine.DESTROYED);

@@ -137,7 +137,8 @@ final class MachineSnapshots {
     try {
       DiskStateMachine<?, ?, ?> disk =
           Objects.requireNonNull(onDisk, "only a state on disk is frozen to be sent");
-      files.tell(new SnapshotCommand.Frozen(position, disk.freeze()));
+      long guessedBytes = sizeBytes();
+      files.tell(new SnapshotCommand.Frozen(position, disk.freeze(), guessedBytes));
     } catch (RuntimeException | Error thrown) {
       throw MachineFailure.of(machine, "freezing the state at index " + applied, thrown);
     }

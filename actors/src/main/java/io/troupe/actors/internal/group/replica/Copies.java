@@ -2,6 +2,9 @@ package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
+import io.troupe.actors.internal.transport.BulkRoad;
+import io.troupe.actors.internal.transport.CopyWindow;
 import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.protocols.NodeId;
@@ -21,7 +24,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes turns in the node's {@link CopyWindows} for the snapshots and the missed log that one
+ * Takes turns in each follower's {@link CopyWindow} for the snapshots and the missed log that one
  * leader sends. Frames wait in the log, and chunks wait here. Belongs to the replica actor.
  */
 final class Copies implements CopyPermit {
@@ -43,7 +46,7 @@ final class Copies implements CopyPermit {
 
   private final GroupContext context;
   private final ActorRef<ReplicaCommand> self;
-  private final CopyWindows windows;
+  private final BulkRoad road;
   private final Gateway gateway;
   private final PeerSender peers;
   private final Consumer<RaftInput> step;
@@ -58,7 +61,7 @@ final class Copies implements CopyPermit {
       Consumer<RaftInput> step) {
     this.context = setup.context();
     this.self = self;
-    this.windows = setup.node().copies();
+    this.road = setup.node().bulk();
     this.gateway = setup.neighbors().gateway();
     this.peers = peers;
     this.step = step;
@@ -66,20 +69,31 @@ final class Copies implements CopyPermit {
 
   @Override
   public boolean tryAcquire(NodeId to, long bytes) {
+    Optional<CopyWindow.Turn> turn = takeTurn(to, bytes);
+    turn.ifPresent(own -> unconfirmed.add(new Sent(to, own)));
+    return turn.isPresent();
+  }
+
+  private Optional<CopyWindow.Turn> takeTurn(NodeId to, long bytes) {
     long now = context.now();
     Copy copy = copyTo(to);
     if (copy.next == null) {
       copy.nextNumber = ++turns;
       Granted granted = new Granted(to, turns);
-      copy.next = windows.to(to, now).queue(bytes, () -> self.tell(granted), now);
+      copy.next = road.windowTo(to).queue(bytes, () -> self.tell(granted), now);
     }
     if (!copy.next.tryUse(now)) {
-      return false;
+      return Optional.empty();
     }
-    unconfirmed.add(new Sent(to, copy.next));
     copy.last = copy.next;
     copy.next = null;
-    return true;
+    return Optional.of(copy.last);
+  }
+
+  /** Returns the command to read what the protocol wants, in chunks that suit the way there. */
+  SnapshotCommand.SendChunk readingOf(SendSnapshotChunk wanted) {
+    int chunkBytes = road.chunkBytes(wanted.to(), context.settings().snapshotChunkBytes());
+    return new SnapshotCommand.SendChunk(wanted, chunkBytes);
   }
 
   /** Uses the turn, or gives it back if nothing waits for it any more. */
@@ -117,7 +131,7 @@ final class Copies implements CopyPermit {
     }
     InstallSnapshot before = copy.chunks.peekLast();
     if (before != null
-        && !(before.file().equals(chunk.file())
+        && !(before.file().isSameAs(chunk.file())
             && before.offset() + before.chunk().size() == chunk.offset())) {
       copy.chunks.clear();
     }
@@ -126,13 +140,17 @@ final class Copies implements CopyPermit {
   }
 
   private void sendChunks(NodeId to, Copy copy) {
-    while (!copy.chunks.isEmpty() && tryAcquire(to, copy.chunks.element().chunk().size())) {
-      peers.sendChunk(to, copy.chunks.remove());
+    while (!copy.chunks.isEmpty()) {
+      CopyWindow.Turn turn = takeTurn(to, copy.chunks.element().chunk().size()).orElse(null);
+      if (turn == null) {
+        return;
+      }
+      road.send(to, peers.itemOf(to, copy.chunks.remove()), () -> turn.arrived(context.now()));
     }
   }
 
   /**
-   * Sends a question behind the messages that were permitted and sent. The other node's gateway
+   * Sends a question behind the frames that were permitted and sent. The other node's gateway
    * answers it, so the answer waits for no disk, and comes also if the messages were refused.
    */
   void askForArrival() {

@@ -5,6 +5,7 @@ import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.ElectionStagger;
 import io.troupe.actors.internal.group.log.LogBudget;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
+import io.troupe.actors.internal.transport.BulkRoad;
 
 /**
  * The limits and timers that all replicas of a node share.
@@ -15,6 +16,6 @@ public record NodeResources(
     LogBudget logs,
     ByteBudget snapshotBytes,
     CatchUpPermits catchUps,
-    CopyWindows copies,
+    BulkRoad bulk,
     Deadlines deadlines,
     ElectionStagger elections) {}

@@ -46,10 +46,11 @@ final class PeerSender {
     return isAsked;
   }
 
-  void sendChunk(NodeId to, RaftMessage.InstallSnapshot chunk) {
+  /** Returns the item that carries a chunk, which counts as sent. */
+  RaftItem itemOf(NodeId to, RaftMessage.InstallSnapshot chunk) {
     long end = chunk.offset() + chunk.chunk().size();
     percentages.put(to, (int) (100 * end / Math.max(1, chunk.file().lengthBytes())));
-    send(to, chunk);
+    return new RaftItem(group, raft.header(), chunk);
   }
 
   /** Returns how much of a snapshot was sent to each learner that gets one, in percent. */

@@ -53,6 +53,7 @@ final class Replica {
   private final OperatorLog operatorLog;
   private final PeerSender peers;
   private final Copies copies;
+  private final RefusedRequest refused;
   private final ForwardedRequests received;
   private final RequestRouter router;
   private final MemberCheck memberCheck;
@@ -93,6 +94,7 @@ final class Replica {
     this.peers = new PeerSender(context.group(), raft, gateway);
     this.copies = new Copies(setup, self, peers, step);
     raft.limitCopies(copies);
+    this.refused = new RefusedRequest(context, data.catchUp(), self);
     this.received = new ForwardedRequests(context, queries, setup.group().replies());
     // Incarnations may differ by only one. The clock keeps the ids of two busy ones apart.
     long firstId = Math.max(incarnation, context.surroundings().currentTimeMillis()) << 20;
@@ -163,14 +165,8 @@ final class Replica {
         progress(new RaftInput.Persisted(persisted.write()));
       }
       case PeerMessage.Raft message -> {
-        if (message.message() instanceof RaftMessage.RequestPreVote) {
-          endElectionDelay(); // the one whose turn it is shall lead, not the one that was asked
-        }
-        raft.setMachineFull(data.log().hasNoRoomFor(data.machine().framesToApply()));
-        if (!(message.message() instanceof RaftMessage.TimeoutNow
-            && data.machine().isUnfitToLead())) {
-          progress(new RaftInput.Received(message.from(), message.header(), message.message()));
-        }
+        receive(message);
+        refused.after(message);
       }
       case LeaderReads.Supported supported -> {
         reads.onSupported(supported);
@@ -189,6 +185,16 @@ final class Replica {
     followRole();
     copies.askForArrival();
     setAlarm();
+  }
+
+  private void receive(PeerMessage.Raft message) {
+    if (message.message() instanceof RaftMessage.RequestPreVote) {
+      endElectionDelay(); // the one whose turn it is shall lead, not the one that was asked
+    }
+    raft.setMachineFull(data.log().hasNoRoomFor(data.machine().framesToApply()));
+    if (!(message.message() instanceof RaftMessage.TimeoutNow && data.machine().isUnfitToLead())) {
+      progress(new RaftInput.Received(message.from(), message.header(), message.message()));
+    }
   }
 
   private void onClient(ClientCommand command) {
@@ -250,6 +256,7 @@ final class Replica {
       case SnapshotReply.ChunkRead chunk -> copies.add(chunk.to(), chunk.message());
       case SnapshotReply.Installed installed ->
           data.catchUp().onInstalled(installed.readBytes(), installed.allBytes());
+      case RefusedRequest.PermitFree _ -> refused.take().ifPresent(this::receive);
       case Copies.Granted granted -> copies.onGranted(granted);
       case HandOver.UsersFinished finished -> handOver.onFinished(finished);
       default -> unexpected(command);
@@ -276,6 +283,7 @@ final class Replica {
         }
         router.onUnreachable(lost.node());
         copies.end(lost.node());
+        refused.forget();
       }
       case RaftInput.SnapshotTaken taken -> data.log().snapshotHas(taken.writtenBytes());
       case RaftInput.SnapshotChunkStored stored -> {

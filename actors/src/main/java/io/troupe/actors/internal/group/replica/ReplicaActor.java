@@ -106,7 +106,12 @@ public final class ReplicaActor {
         new ReplicaData(
             log,
             ReplicaSnapshots.open(
-                actor, context, directory, setup.node().snapshotBytes(), log::forgetUpTo),
+                actor,
+                context,
+                directory,
+                setup.node().snapshotBytes(),
+                setup.node().bulk()::isUnderstood,
+                log::forgetUpTo),
             ReplicaMachine.start(actor, context, setup.group()),
             setup.node().catchUps().newPermit(setup.group().isOnDisk()));
   }

@@ -149,7 +149,7 @@ final class ReplicaOutputs {
 
   private void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
     if (copies.needsReading(output)) {
-      data.snapshots().tell(new SnapshotCommand.SendChunk(output));
+      data.snapshots().tell(copies.readingOf(output));
     }
   }
 

@@ -4,8 +4,10 @@ import io.troupe.actors.spi.CopyProgress;
 import io.troupe.protocols.raft.CatchUpPermit;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ public final class CatchUpPermits {
 
   private final Map<Permit, Holder> holders = new HashMap<>();
 
+  /** The permits that were last refused, the oldest first. Guarded by {@link #holders}. */
+  private final SequencedSet<Permit> refused = new LinkedHashSet<>();
+
   private final IncomingCopies shown;
 
   public CatchUpPermits(LongSupplier clock) {
@@ -45,6 +50,8 @@ public final class CatchUpPermits {
 
   /** One replica's claim. Its methods belong to that replica. */
   public final class Permit implements CatchUpPermit {
+    private volatile Runnable onFree = () -> {};
+    private long refusals;
     private boolean hasAsked;
     private boolean isRestoring;
 
@@ -52,6 +59,16 @@ public final class CatchUpPermits {
 
     private Permit(IncomingCopies.@Nullable Copy copy) {
       this.copy = copy;
+    }
+
+    /** Has a task run, on any thread, when this permit was refused and one has become free. */
+    public void whenFree(Runnable task) {
+      onFree = task;
+    }
+
+    /** Returns how often this permit was refused. */
+    public long refusals() {
+      return refusals;
     }
 
     private void show(Consumer<IncomingCopies.Copy> news) {
@@ -80,6 +97,10 @@ public final class CatchUpPermits {
         boolean wasGranted = holders.size() < MAX || holders.containsKey(this);
         if (wasGranted) {
           holders.put(this, new Holder(nowNanos, isRestoring));
+          refused.remove(this);
+        } else {
+          refusals++;
+          refused.add(this);
         }
         show(it -> it.asked(wasGranted));
         return wasGranted;
@@ -114,7 +135,10 @@ public final class CatchUpPermits {
       show(IncomingCopies.Copy::end);
       isRestoring = false;
       synchronized (holders) {
-        holders.remove(this);
+        refused.remove(this);
+        if (holders.remove(this) != null && !refused.isEmpty()) {
+          refused.removeFirst().onFree.run();
+        }
       }
     }
   }

@@ -26,7 +26,7 @@ final class IncomingSnapshot implements Closeable {
 
   /** Returns how many leading bytes of {@code wanted} are here; 0 if this is another file. */
   long keptOf(SnapshotFile wanted) {
-    return file.equals(wanted) ? writer.position() : 0;
+    return file.isSameAs(wanted) ? writer.position() : 0;
   }
 
   /**
@@ -37,14 +37,15 @@ final class IncomingSnapshot implements Closeable {
    *     leader has
    */
   boolean keep(StoreSnapshotChunk chunk) throws IOException {
-    if (!file.equals(chunk.file()) || writer.position() != chunk.offset()) {
+    if (!file.isSameAs(chunk.file()) || writer.position() != chunk.offset()) {
       return false;
     }
     writer.append(chunk.offset(), chunk.chunk().asReadOnlyBuffer());
-    if (writer.position() < file.lengthBytes()) {
+    SnapshotFile named = chunk.file();
+    if (named.isOpen() || writer.position() < named.lengthBytes()) {
       return false;
     }
-    writer.commit(file.lengthBytes(), file.checksum());
+    writer.commit(named.lengthBytes(), named.checksum());
     return true;
   }
 

@@ -5,9 +5,9 @@ import io.troupe.protocols.Bytes;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.Output.SendSnapshotChunk;
 import io.troupe.protocols.raft.RaftMessage.InstallSnapshot;
+import io.troupe.protocols.raft.SnapshotFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /** A snapshot of this node on its way to one follower. Blocks. */
@@ -42,6 +42,10 @@ final class OutgoingSnapshot implements Closeable {
     return position.equals(wanted.position()) && !refused;
   }
 
+  boolean isOf(LogPosition snapshot) {
+    return position.equals(snapshot);
+  }
+
   /** Returns whether nothing was sent since this was last asked. */
   boolean isIdle() {
     boolean isIdle = !isUsed;
@@ -59,15 +63,15 @@ final class OutgoingSnapshot implements Closeable {
       SendSnapshotChunk wanted, int maxBytes, long windowBytes, Consumer<InstallSnapshot> send)
       throws IOException {
     isUsed = true;
-    long offset = wanted.offset() < source.length() ? wanted.offset() : 0;
+    long offset = source.has(wanted.offset()) ? wanted.offset() : 0;
     boolean isLost = offset <= wantedLast;
     sentOffset = offset < wantedLast ? offset : sentOffset;
     wantedLast = offset;
-    long end = Math.min(source.length(), offset + (isLost ? 1 : windowBytes));
+    long end = offset + (isLost ? 1 : windowBytes);
     nextOffset = isLost ? offset : Math.max(nextOffset, offset);
     source.forgetBefore(offset);
     keepAtMost(Math.max(0, sentOffset - offset - maxBytes));
-    while (nextOffset < end && makeRoom(nextOffset - offset, maxBytes)) {
+    while (nextOffset < end && source.has(nextOffset) && makeRoom(nextOffset - offset)) {
       InstallSnapshot chunk = read(wanted, nextOffset, maxBytes);
       nextOffset += chunk.chunk().size();
       sentOffset = Math.max(sentOffset, nextOffset);
@@ -76,9 +80,9 @@ final class OutgoingSnapshot implements Closeable {
   }
 
   /** Returns whether a chunk may follow so many bytes that are under way. */
-  private boolean makeRoom(long underWayBytes, int chunkBytes) {
-    if (underWayBytes > takenBytes && budget.take(chunkBytes, underWayBytes)) {
-      takenBytes += chunkBytes;
+  private boolean makeRoom(long underWayBytes) {
+    if (underWayBytes > takenBytes && budget.take(underWayBytes - takenBytes, underWayBytes)) {
+      takenBytes = underWayBytes;
     }
     return underWayBytes <= takenBytes;
   }
@@ -92,11 +96,10 @@ final class OutgoingSnapshot implements Closeable {
 
   private InstallSnapshot read(SendSnapshotChunk wanted, long offset, int maxBytes)
       throws IOException {
-    ByteBuffer bytes = source.readChunk(offset, maxBytes);
-    byte[] chunk = new byte[bytes.remaining()];
-    bytes.get(chunk);
-    sentToEnd |= offset + chunk.length == source.length();
-    return wanted.message(source.length(), source.checksum(), offset, Bytes.wrap(chunk));
+    byte[] chunk = source.readChunk(offset, maxBytes);
+    sentToEnd |= !source.has(offset + chunk.length);
+    SnapshotFile file = source.file(position, wanted.members());
+    return new InstallSnapshot(wanted.term(), file, offset, Bytes.wrap(chunk), wanted.round());
   }
 
   @Override

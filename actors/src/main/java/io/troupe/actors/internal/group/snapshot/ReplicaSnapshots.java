@@ -6,6 +6,7 @@ import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -31,6 +32,7 @@ public final class ReplicaSnapshots {
    * Has the directory prepared by a child of {@code replica}.
    *
    * @param budget for all snapshots that this node sends
+   * @param takesStreams whether followers take a state before its length is known
    * @param onCompacted is told up to which index the log is not read any more; may block
    */
   public static ReplicaSnapshots open(
@@ -38,12 +40,13 @@ public final class ReplicaSnapshots {
       GroupContext context,
       Path directory,
       ByteBudget budget,
+      BooleanSupplier takesStreams,
       LongConsumer onCompacted) {
     SnapshotActor.Setup setup =
         new SnapshotActor.Setup(
             context.group(),
             directory,
-            context.settings().snapshotChunkBytes(),
+            takesStreams,
             context.settings().raft().maxInflightBytes(),
             context::now,
             context.settings().raft().diskStallTimeoutNanos() / 2,

@@ -2,6 +2,7 @@ package io.troupe.actors.internal.group.snapshot;
 
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.group.snapshot.rolling.MeasuredState;
 import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.DurableFile;
@@ -23,8 +24,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -54,7 +57,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   /**
    * The setup of a snapshot actor.
    *
-   * @param chunkBytes of a snapshot in one message
+   * @param takesStreams whether followers take a state before its length is known
    * @param windowBytes of a snapshot on their way to one follower
    * @param progressNanos after how long the replica is told that a state is still being read
    * @param budget for all snapshots that this node sends
@@ -64,7 +67,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   record Setup(
       GroupId group,
       Path directory,
-      int chunkBytes,
+      BooleanSupplier takesStreams,
       long windowBytes,
       LongSupplier clock,
       long progressNanos,
@@ -79,8 +82,8 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private @Nullable IncomingSnapshot incoming;
   private @Nullable Consumer<LogPosition> freezeState;
   private final Map<LogPosition, FrozenSnapshot> frozen = new HashMap<>();
-  private Output.@Nullable SendSnapshotChunk awaitsFreezing;
-  private long toldNanos;
+  private SnapshotCommand.@Nullable SendChunk awaitsFreezing;
+  private int freezes;
   private boolean isWatching;
   private boolean hasLackedRoom;
 
@@ -151,33 +154,43 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
 
   /** Sends the first chunk to the follower that has waited for the state. Others ask again. */
   private Behavior<SnapshotCommand> onFrozen(SnapshotCommand.Frozen command) {
-    Optional<Output.SendSnapshotChunk> wanted = Optional.ofNullable(awaitsFreezing);
+    SnapshotCommand.SendChunk wanted = Objects.requireNonNull(awaitsFreezing);
     awaitsFreezing = null;
     LogPosition position = command.position();
-    try {
-      frozen.put(position, new FrozenSnapshot(position, command.state(), this::onRead));
-      watch();
-    } catch (OutOfMemoryError memory) {
-      throw memory;
-    } catch (IOException | RuntimeException | Error failed) {
-      LOG.error(
-          "group {}: the state on disk cannot be read, so it cannot be sent to another replica",
-          setup.group(),
-          failed);
-      command.state().close();
-      return this;
+    // One actor at most sends states in a term.
+    long stream = (wanted.chunk().term() << Integer.SIZE) + ++freezes;
+    FrozenSnapshot state =
+        new FrozenSnapshot(position, command.state(), stream, command.guessedBytes());
+    frozen.put(position, state);
+    watch();
+    if (!setup.takesStreams().getAsBoolean()) {
+      try (InputStream in = state.newStream()) {
+        state.nameBy(
+            MeasuredState.of(
+                in,
+                setup.clock(),
+                setup.progressNanos(),
+                () -> tell(new RaftInput.SnapshotBeingRead())));
+      } catch (OutOfMemoryError memory) {
+        throw memory;
+      } catch (IOException | RuntimeException | Error failed) {
+        onUnreadable(position, failed);
+        return this;
+      }
     }
-    wanted.map(SnapshotCommand.SendChunk::new).ifPresent(this::onSendChunk);
-    return this;
+    return onSendChunk(wanted);
   }
 
-  /** A large state takes long to read, and the leader keeps its log only for a copy that moves. */
-  private void onRead() {
-    long now = setup.clock().getAsLong();
-    if (now - toldNanos >= setup.progressNanos()) {
-      toldNanos = now;
-      tell(new RaftInput.SnapshotBeingRead());
-    }
+  /** Lets go of a frozen state. The leader asks again, and gets another. */
+  private void onUnreadable(LogPosition position, Throwable failed) {
+    LOG.error(
+        "group {}: the state on disk cannot be read, so it cannot be sent to another replica",
+        setup.group(),
+        failed);
+    List<Closeable> ended = new ArrayList<>();
+    outgoing.values().removeIf(sent -> sent.isOf(position) && ended.add(sent));
+    Optional.ofNullable(frozen.remove(position)).ifPresent(ended::add);
+    ended.forEach(this::close);
   }
 
   /** Closes what was not sent since the last time, and looks again as long as anything is open. */
@@ -198,27 +211,47 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
     }
   }
 
-  private void onMissing(Output.SendSnapshotChunk wanted) {
+  private void onMissing(SnapshotCommand.SendChunk command) {
+    Output.SendSnapshotChunk wanted = command.chunk();
     if (freezeState == null) {
       tell(new RaftInput.SnapshotUnavailable(wanted.to(), wanted.position()));
     } else if (awaitsFreezing == null) {
-      awaitsFreezing = wanted;
-      toldNanos = setup.clock().getAsLong();
+      awaitsFreezing = command;
       freezeState.accept(wanted.position());
     }
   }
 
   private Behavior<SnapshotCommand> onSendChunk(SnapshotCommand.SendChunk command) {
+    LogPosition position = command.chunk().position();
+    if (!frozen.containsKey(position)) {
+      return sendFile(command);
+    }
+    try {
+      send(command);
+    } catch (OutOfMemoryError memory) {
+      throw memory;
+    } catch (IOException | RuntimeException | Error failed) {
+      onUnreadable(position, failed);
+    }
+    return this;
+  }
+
+  private void send(SnapshotCommand.SendChunk command) throws IOException {
+    Output.SendSnapshotChunk wanted = command.chunk();
+    outgoing(wanted)
+        .send(
+            wanted,
+            command.chunkBytes(),
+            setup.windowBytes(),
+            chunk -> setup.replica().tell(new SnapshotReply.ChunkRead(wanted.to(), chunk)));
+  }
+
+  private Behavior<SnapshotCommand> sendFile(SnapshotCommand.SendChunk command) {
     Output.SendSnapshotChunk wanted = command.chunk();
     try {
-      outgoing(wanted)
-          .send(
-              wanted,
-              setup.chunkBytes(),
-              setup.windowBytes(),
-              chunk -> setup.replica().tell(new SnapshotReply.ChunkRead(wanted.to(), chunk)));
+      send(command);
     } catch (NoSuchFileException gone) {
-      onMissing(wanted);
+      onMissing(command);
     } catch (IOException failed) {
       LOG.error(
           "group {}: the snapshot at {} cannot be read for {}; another is taken once more has been"

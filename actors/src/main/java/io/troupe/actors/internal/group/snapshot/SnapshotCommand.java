@@ -17,8 +17,13 @@ public sealed interface SnapshotCommand extends ReplicaCommand {
   /** The state is on disk: {@code freeze} asks for it as {@link Frozen}, and does not block. */
   record OnDisk(Consumer<LogPosition> freeze) implements SnapshotCommand {}
 
-  /** A state on disk, to be sent as the snapshot at {@code position}. */
-  record Frozen(LogPosition position, FrozenState state) implements SnapshotCommand {
+  /**
+   * A state on disk, to be sent as the snapshot at {@code position}.
+   *
+   * @param guessedBytes about how large it is; 0 if that is not known
+   */
+  record Frozen(LogPosition position, FrozenState state, long guessedBytes)
+      implements SnapshotCommand {
     @Override
     public void giveUp(String why) {
       try {
@@ -32,8 +37,8 @@ public sealed interface SnapshotCommand extends ReplicaCommand {
   /** Time has passed: let go of snapshots that are not sent any more. */
   record CloseIdle() implements SnapshotCommand {}
 
-  /** Send a chunk to a follower. */
-  record SendChunk(Output.SendSnapshotChunk chunk) implements SnapshotCommand {}
+  /** Send a follower the next chunks, of up to {@code chunkBytes} each. */
+  record SendChunk(Output.SendSnapshotChunk chunk, int chunkBytes) implements SnapshotCommand {}
 
   /** Keep a chunk that the leader sent. */
   record StoreChunk(Output.StoreSnapshotChunk chunk) implements SnapshotCommand {}

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -67,6 +68,10 @@ public final class DirectPort implements AutoCloseable {
   private final Resolver resolver;
   private final Duration lease;
   private final EventLoopGroup loop;
+
+  /** For bulk connections, whose checksums and encryption must not hold up beats. */
+  private final EventLoopGroup bulkLoop;
+
   private final Channel server;
   private final DirectAccess access;
 
@@ -77,6 +82,7 @@ public final class DirectPort implements AutoCloseable {
   private final Map<String, PeerHost> hosts = new ConcurrentHashMap<>();
   private volatile Consumer<Hello> hellos = tooEarly -> {};
   private volatile Consumer<Envelope> gateway = tooEarly -> {};
+  private volatile Consumer<Envelope> bulk = tooEarly -> {};
   private volatile Consumer<byte[]> frames = tooEarly -> {};
   private volatile Predicate<NodeId> isReachable = tooEarly -> false;
 
@@ -87,11 +93,8 @@ public final class DirectPort implements AutoCloseable {
     this.tls = Tls.of(system).orElse(null);
     this.serializer = new WireSerializer(system);
     this.lease = lease;
-    this.loop =
-        new MultiThreadIoEventLoopGroup(
-            settings.threads(),
-            new DefaultThreadFactory("troupe-direct", /* daemon= */ true),
-            NioIoHandler.newFactory());
+    this.loop = newLoop("troupe-direct", settings);
+    this.bulkLoop = newLoop("troupe-bulk", settings);
     this.dialer = newDialer();
     this.greetings = new Greetings(dialer);
     ChannelFuture bound =
@@ -120,6 +123,13 @@ public final class DirectPort implements AutoCloseable {
     this.access =
         new DirectAccess(
             settings.port() == 0 ? boundPort : settings.port(), new SecureRandom().nextLong());
+  }
+
+  private static EventLoopGroup newLoop(String name, DirectSettings settings) {
+    return new MultiThreadIoEventLoopGroup(
+        settings.threads(),
+        new DefaultThreadFactory(name, /* daemon= */ true),
+        NioIoHandler.newFactory());
   }
 
   /**
@@ -166,6 +176,11 @@ public final class DirectPort implements AutoCloseable {
     frames = receiver;
   }
 
+  /** Does the same with what arrives on connections of {@link #connectForBulk}. */
+  public void receiveBulk(Consumer<Envelope> receiver) {
+    bulk = receiver;
+  }
+
   /** Does the same with the hellos of {@link #greet}. */
   public void receiveHellos(Consumer<Hello> receiver) {
     hellos = receiver;
@@ -183,6 +198,10 @@ public final class DirectPort implements AutoCloseable {
 
   private static long tokenForHellos(DirectAccess access) {
     return access.token() ^ Long.MIN_VALUE;
+  }
+
+  private static long tokenForBulk(DirectAccess access) {
+    return access.token() ^ (1L << 61);
   }
 
   private void receiveFrom(Channel channel) {
@@ -203,6 +222,10 @@ public final class DirectPort implements AutoCloseable {
                     bytes -> frames.accept(bytes),
                     tokenForHellos(access),
                     bytes -> onHello(bytes, channel)),
+                tokenForBulk(access),
+                answer ->
+                    IncomingChunks.takeOver(
+                        channel, bulkLoop, serializer, envelope -> bulk.accept(envelope), answer),
                 session -> tls != null && tls.trustsClient(host, session)));
   }
 
@@ -268,6 +291,15 @@ public final class DirectPort implements AutoCloseable {
     return connection;
   }
 
+  /** Returns the bulk connection to a node, which is made when it is needed. */
+  public BulkConnection connectForBulk(NodeId node, PeerHost host, DirectAccess there) {
+    return new BulkConnection(
+        node,
+        host,
+        new DirectAccess(there.port(), tokenForBulk(there)),
+        new Dialer(bulkLoop.next(), settings, tls, lease));
+  }
+
   private Dialer newDialer() {
     return new Dialer(loop.next(), settings, tls, lease);
   }
@@ -289,7 +321,9 @@ public final class DirectPort implements AutoCloseable {
 
   private void close(Optional<Channel> listening) {
     listening.ifPresent(channel -> channel.close().awaitUninterruptibly());
-    loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
+    for (EventLoopGroup threads : List.of(loop, bulkLoop)) {
+      threads.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
+    }
     leaveNothingOnThisThread();
   }
 }

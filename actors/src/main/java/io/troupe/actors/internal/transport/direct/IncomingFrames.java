@@ -27,6 +27,8 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
   static final long WANTS_ANSWER = 1L << 62;
 
   private final Map<Long, Consumer<byte[]>> receivers;
+  private final long bulkToken;
+  private final Consumer<Runnable> onBulk;
   private final Predicate<SSLSession> isTrusted;
 
   /** Null until the token has come. */
@@ -34,9 +36,17 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
 
   /**
    * @param receivers of messages, by token; may throw {@link WireFormatException}
+   * @param onBulk takes over a connection that has sent {@code bulkToken}, and then runs its
+   *     argument, which answers
    * @param isTrusted asked once TLS is agreed
    */
-  IncomingFrames(Map<Long, Consumer<byte[]>> receivers, Predicate<SSLSession> isTrusted) {
+  IncomingFrames(
+      Map<Long, Consumer<byte[]>> receivers,
+      long bulkToken,
+      Consumer<Runnable> onBulk,
+      Predicate<SSLSession> isTrusted) {
+    this.bulkToken = bulkToken;
+    this.onBulk = onBulk;
     this.receivers = receivers;
     this.isTrusted = isTrusted;
   }
@@ -89,13 +99,21 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
         && receivers.containsKey(frame.getLong(frame.readerIndex()) ^ WANTS_ANSWER)) {
       long token = frame.readLong();
       messages = receivers.get(token ^ WANTS_ANSWER);
-      context.writeAndFlush(context.alloc().ioBuffer(Long.BYTES).writeLong(answerTo(token)));
+      answer(context, token);
+    } else if (frame.readableBytes() == Long.BYTES
+        && frame.readLong() == (bulkToken ^ WANTS_ANSWER)) {
+      messages = tooEarly -> context.close();
+      onBulk.accept(() -> answer(context, bulkToken ^ WANTS_ANSWER));
     } else {
       LOG.debug(
           "the connection from {} is closed: it did not send this node's token",
           context.channel().remoteAddress());
       context.close();
     }
+  }
+
+  private static void answer(ChannelHandlerContext context, long token) {
+    context.writeAndFlush(context.alloc().ioBuffer(Long.BYTES).writeLong(answerTo(token)));
   }
 
   /** Returns the answer to a token, which neither a proxy's error nor an echo can be. */

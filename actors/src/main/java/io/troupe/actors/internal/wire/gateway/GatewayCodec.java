@@ -209,6 +209,7 @@ final class GatewayCodec {
           new RegisterItem(
               Fields.groupId(item.getRegister().getRegister()),
               RegisterMessageCodec.decode(item.getRegister().getMessage()));
+      case BULK_CHUNK -> BulkChunkCodec.decode(item.getBulkChunk());
       case ACTOR_MESSAGE -> decode(item.getActorMessage());
       case BODY_NOT_SET -> throw new WireFormatException("unknown kind of item");
     };

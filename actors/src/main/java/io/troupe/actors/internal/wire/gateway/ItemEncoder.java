@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.wire.gateway;
 
 import io.troupe.actors.internal.wire.ActorMessage;
+import io.troupe.actors.internal.wire.BulkChunk;
 import io.troupe.actors.internal.wire.CarriedOutcome.Committed;
 import io.troupe.actors.internal.wire.CarriedOutcome.Rejected;
 import io.troupe.actors.internal.wire.CarriedOutcome.Unknown;
@@ -24,6 +25,8 @@ final class ItemEncoder {
       case RaftItem raft -> encode(raft);
       case ClientRequest request -> encode(request);
       case ClientReply reply -> encode(reply);
+      case BulkChunk chunk ->
+          GatewayProto.Item.newBuilder().setBulkChunk(BulkChunkCodec.encode(chunk)).build();
       case ActorMessage message -> encode(message);
       case RegisterItem register -> encode(register);
       case PaxosItem paxos -> encode(paxos);

@@ -99,7 +99,9 @@ final class RaftMessageDecoder {
         Fields.decode(file.getPosition()),
         Fields.members(file.getMembers()),
         natural("length", file.getLength()),
-        file.getChecksum());
+        file.getChecksum(),
+        file.getStream(),
+        file.getIsOpen());
   }
 
   private static RaftMessage chunkAccepted(long term, RaftProto.SnapshotChunkAccepted body) {

@@ -82,6 +82,8 @@ final class RaftMessageEncoder {
         .setMembers(Fields.encode(file.members()))
         .setLength(file.lengthBytes())
         .setChecksum(file.checksum())
+        .setStream(file.stream())
+        .setIsOpen(file.isOpen())
         .build();
   }
 

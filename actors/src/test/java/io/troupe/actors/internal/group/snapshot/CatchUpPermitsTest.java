@@ -2,6 +2,8 @@ package io.troupe.actors.internal.group.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Few replicas of a node get their state at the same time, and nobody is forgotten. */
@@ -53,5 +55,18 @@ class CatchUpPermitsTest {
     assertThat(c.tryAcquire(0)).isFalse();
     b.onApply();
     assertThat(c.tryAcquire(0)).isTrue();
+  }
+
+  @Test
+  void a_refused_replica_is_told_once_when_a_permit_is_free() {
+    AtomicInteger told = new AtomicInteger();
+    c.whenFree(told::incrementAndGet);
+    assertThat(List.of(a.tryAcquire(0), b.tryAcquire(0), c.tryAcquire(0)))
+        .containsExactly(true, true, false);
+
+    a.release();
+    b.release();
+
+    assertThat(told).hasValue(1);
   }
 }

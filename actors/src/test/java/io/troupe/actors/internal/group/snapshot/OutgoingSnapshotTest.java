@@ -8,10 +8,14 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output.SendSnapshotChunk;
 import io.troupe.protocols.raft.RaftMessage.InstallSnapshot;
+import io.troupe.protocols.raft.SnapshotFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 /** The snapshots that a node sends share a budget, here of 16 chunks. */
@@ -57,10 +61,37 @@ class OutgoingSnapshotTest {
     assertThat(send(begin(), 0)).isEqualTo(9);
   }
 
+  @Test
+  void what_was_lost_in_large_chunks_is_sent_again_in_small_ones() throws IOException {
+    byte[] state = new byte[1_000];
+    new Random(1).nextBytes(state);
+    FrozenSnapshot frozen =
+        new FrozenSnapshot(POSITION, () -> new ByteArrayInputStream(state), 1, 0);
+    byte[] all = frozen.newStream().readAllBytes();
+    SnapshotSource source = frozen.newSource();
+    source.readChunk(0, 400);
+    source.readChunk(400, 400);
+
+    for (int offset = 0; source.has(offset); ) {
+      source.forgetBefore(offset);
+      byte[] chunk = source.readChunk(offset, CHUNK_BYTES);
+      assertThat(chunk)
+          .hasSizeBetween(1, CHUNK_BYTES)
+          .isEqualTo(Arrays.copyOfRange(all, offset, offset + chunk.length));
+      offset += chunk.length;
+    }
+
+    CRC32C crc = new CRC32C();
+    crc.update(all);
+    Members members = Members.of(List.of(PEER));
+    assertThat(source.file(POSITION, members))
+        .isEqualTo(new SnapshotFile(POSITION, members, all.length, (int) crc.getValue(), 1, false));
+  }
+
   private OutgoingSnapshot begin() throws IOException {
     FrozenSnapshot state =
         new FrozenSnapshot(
-            POSITION, () -> new ByteArrayInputStream(new byte[2 * WINDOW_BYTES]), () -> {});
+            POSITION, () -> new ByteArrayInputStream(new byte[2 * WINDOW_BYTES]), 1, 0);
     return new OutgoingSnapshot(POSITION, state.newSource(), budget);
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.FrozenState;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.persistence.DurableFile;
@@ -19,12 +20,17 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftInput.SnapshotChunkStored;
 import io.troupe.protocols.raft.RaftMessage.InstallSnapshot;
 import io.troupe.protocols.raft.SnapshotFile;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -41,10 +47,12 @@ class SnapshotActorTest {
   private static final int CHUNK_BYTES = 64;
 
   private final ByteBudget budget = new ByteBudget(8 * CHUNK_BYTES);
+  private final AtomicBoolean takesStreams = new AtomicBoolean(true);
   private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
   private final TestProbe<ReplicaCommand> replica = kit.createTestProbe(ReplicaCommand.class);
 
   @TempDir Path directory;
+  private InstallSnapshot first;
 
   @AfterEach
   void shutDown() {
@@ -91,7 +99,7 @@ class SnapshotActorTest {
   private List<Long> offsetsSent(ActorRef<SnapshotCommand> snapshots, long held, int chunks) {
     snapshots.tell(
         new SnapshotCommand.SendChunk(
-            new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, held, 0)));
+            new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, held, 0), CHUNK_BYTES));
     return Stream.generate(() -> replica.expectMessageClass(SnapshotReply.ChunkRead.class))
         .limit(chunks)
         .map(read -> read.message().offset())
@@ -167,6 +175,116 @@ class SnapshotActorTest {
         new ReplicaCommand.Happened(new RaftInput.SnapshotUnavailable(PEER, POSITION)));
   }
 
+  @Test
+  void a_state_is_read_once_and_its_last_chunk_brings_the_checksum() throws IOException {
+    AtomicInteger reads = new AtomicInteger();
+    ActorRef<SnapshotCommand> leader =
+        withState(
+            "leader",
+            2,
+            () -> {
+              reads.incrementAndGet();
+              return streamOf("abcd".repeat(42)); // with the header, it ends where a chunk does
+            });
+    ActorRef<SnapshotCommand> follower = spawn("follower");
+    store(follower, first);
+
+    assertThat(first.file().isOpen()).isTrue();
+    assertThat(store(follower, read(leader, 64)).complete()).isFalse();
+    InstallSnapshot last = read(leader, 128);
+    assertThat(last.file().lengthBytes()).isEqualTo(192);
+    assertThat(store(follower, last).complete()).isTrue();
+    assertThat(snapshotIn("follower")).endsWith("abcd".repeat(42));
+    assertThat(reads).hasValue(1);
+  }
+
+  @Test
+  void below_level_8_the_first_chunk_of_a_state_names_its_length_and_checksum() throws IOException {
+    takesStreams.set(false);
+    ActorRef<SnapshotCommand> leader = withState("leader", 2, () -> streamOf("abc".repeat(50)));
+
+    receive(spawn("follower"), leader);
+
+    try (DurableFile file = DurableFile.open(fileOf("follower"))) {
+      assertThat(first.file())
+          .isEqualTo(new SnapshotFile(POSITION, MEMBERS, file.length(), file.checksum()));
+    }
+  }
+
+  @Test
+  void r37_a_leader_with_another_stream_of_an_equal_state_begins_the_transfer_anew()
+      throws IOException {
+    ActorRef<SnapshotCommand> follower = spawn("follower");
+    ActorRef<SnapshotCommand> former = withState("first", 1, () -> streamOf("abc".repeat(50)));
+    store(follower, first);
+    ActorRef<SnapshotCommand> leader = withState("second", 2, () -> streamOf("cba".repeat(50)));
+    store(follower, first);
+
+    assertThat(store(follower, read(former, CHUNK_BYTES)).nextOffset()).isZero();
+    receive(follower, leader);
+
+    assertThat(snapshotIn("follower")).endsWith("cba".repeat(50));
+  }
+
+  @Test
+  void a_stream_that_was_altered_on_its_way_is_refused_at_its_end() {
+    ActorRef<SnapshotCommand> leader = withState("leader", 2, () -> streamOf("abc".repeat(20)));
+    ActorRef<SnapshotCommand> follower = spawn("follower");
+    store(follower, new InstallSnapshot(2, first.file(), 0, Bytes.wrap(new byte[CHUNK_BYTES]), 0));
+
+    SnapshotChunkStored refused = store(follower, read(leader, CHUNK_BYTES));
+
+    assertThat(refused.complete()).isFalse();
+    assertThat(refused.nextOffset()).isZero();
+  }
+
+  @Test
+  void a_state_that_fails_while_it_is_sent_is_frozen_again_and_sent_from_its_start() {
+    AtomicInteger reads = new AtomicInteger();
+    InputStream failing =
+        new InputStream() {
+          @Override
+          public int read() {
+            throw new IllegalStateException("a table is damaged");
+          }
+
+          @Override
+          public int read(byte[] into, int offset, int length) {
+            return read();
+          }
+        };
+    FrozenState state =
+        () ->
+            reads.incrementAndGet() == 1
+                ? new SequenceInputStream(streamOf("abc".repeat(20)), failing)
+                : streamOf("abc".repeat(50));
+    ActorRef<SnapshotCommand> leader = withState("leader", 2, state);
+
+    leader.tell(
+        new SnapshotCommand.SendChunk(
+            new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, CHUNK_BYTES, 0), CHUNK_BYTES));
+    InstallSnapshot again = read(leader, CHUNK_BYTES);
+
+    assertThat(again.offset()).isZero();
+    assertThat(again.file().isSameAs(first.file())).isFalse();
+  }
+
+  /** Returns a leader with a state on disk, which has sent its {@link #first} chunk. */
+  private ActorRef<SnapshotCommand> withState(String node, long term, FrozenState state) {
+    ActorRef<SnapshotCommand> leader = spawn(node);
+    leader.tell(
+        new SnapshotCommand.OnDisk(at -> leader.tell(new SnapshotCommand.Frozen(at, state, 0))));
+    leader.tell(
+        new SnapshotCommand.SendChunk(
+            new Output.SendSnapshotChunk(PEER, term, POSITION, MEMBERS, 0, 0), CHUNK_BYTES));
+    first = replica.expectMessageClass(SnapshotReply.ChunkRead.class).message();
+    return leader;
+  }
+
+  private static InputStream streamOf(String state) {
+    return new ByteArrayInputStream(state.getBytes(UTF_8));
+  }
+
   private void damage(String node) throws IOException {
     byte[] bytes = Files.readAllBytes(fileOf(node));
     bytes[3] ^= 1;
@@ -217,7 +335,7 @@ class SnapshotActorTest {
         new SnapshotActor.Setup(
             new GroupId("ledger"),
             directory.resolve(node),
-            CHUNK_BYTES,
+            takesStreams::get,
             windowBytes,
             () -> 0,
             Long.MAX_VALUE,
@@ -249,7 +367,7 @@ class SnapshotActorTest {
   private InstallSnapshot read(ActorRef<SnapshotCommand> leader, long offset) {
     leader.tell(
         new SnapshotCommand.SendChunk(
-            new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, offset, 0)));
+            new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, offset, 0), CHUNK_BYTES));
     return replica.expectMessageClass(SnapshotReply.ChunkRead.class).message();
   }
 
@@ -262,6 +380,6 @@ class SnapshotActorTest {
 
   private static SnapshotCommand wanted() {
     return new SnapshotCommand.SendChunk(
-        new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, 0, 0));
+        new Output.SendSnapshotChunk(PEER, 2, POSITION, MEMBERS, 0, 0), CHUNK_BYTES);
   }
 }

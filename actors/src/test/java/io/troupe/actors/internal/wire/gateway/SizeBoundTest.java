@@ -92,7 +92,7 @@ class SizeBoundTest {
   private static Stream<Item> largest() {
     Bytes payload = Bytes.wrap(new byte[40_000]);
     Frame frame = Frame.commands(MAX, FAR.index() + 1, Integer.MAX_VALUE, payload);
-    SnapshotFile longestFile = new SnapshotFile(FAR, LONGEST_MEMBERS, MAX, -1);
+    SnapshotFile longestFile = new SnapshotFile(FAR, LONGEST_MEMBERS, MAX, -1, -1, true);
     return Stream.of(
         raft(new AppendEntries(MAX, FAR, List.of(frame), MAX, MAX, false)),
         raft(new AppendRejected(MAX, MAX, MAX, FAR)),

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -20,6 +21,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
+import troupe.shaded.protobuf.MessageLite;
+import troupe.shaded.protobuf.Parser;
 
 /**
  * Asks other nodes to read or to load their replicas, to look for a marker or to stop entities, and
@@ -27,7 +30,7 @@ import troupe.shaded.protobuf.InvalidProtocolBufferException;
  * CutMessage}s, and may be lost. Thread-safe.
  */
 public final class NodeRequests {
-  /** More bytes go to another node in pieces. */
+  /** The most bytes of one request. More go in several, or in a {@link LargeCall}. */
   public static final int PIECE_BYTES = 128 << 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeRequests.class);
@@ -63,6 +66,19 @@ public final class NodeRequests {
 
   public void serve(CutMessage.BodyCase kind, Server server) {
     servers.put(kind, server);
+  }
+
+  /**
+   * Returns a kind of large request, and answers other nodes' from now on.
+   *
+   * @param server may block. A failure is passed to the node that asks
+   */
+  public <Q extends MessageLite, A extends MessageLite> LargeCall<Q, A> serveLarge(
+      String service,
+      Parser<Q> requests,
+      Parser<A> answers,
+      Function<Q, CompletionStage<A>> server) {
+    return new LargeCall<>(host, service, requests, answers, server);
   }
 
   public NodeId self() {

@@ -2,24 +2,24 @@ package io.troupe.sharding.internal.backup.restore;
 
 import io.troupe.actors.Outcome;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.backup.cut.LargeCall;
 import io.troupe.sharding.internal.backup.cut.NoAnswer;
 import io.troupe.sharding.internal.backup.cut.NodeRequests;
 import io.troupe.sharding.internal.base.DiskRoom;
 import io.troupe.sharding.internal.proto.cut.CutMessage;
-import io.troupe.sharding.internal.proto.cut.LoadPiece;
+import io.troupe.sharding.internal.proto.cut.ShardLoad;
 import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
 import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
-import java.nio.ByteBuffer;
+import io.troupe.sharding.internal.shard.rolling.LoadPieces;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
-import troupe.shaded.protobuf.ByteString;
-import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /**
  * Takes the steps of a restore to the replica on any node, and has this node's replicas take those
@@ -30,8 +30,8 @@ public final class LoadTransport {
       ReplicaStatus.newBuilder().setIsPending(true).build();
 
   private final List<Shard> shards;
-  private final LargeItems largeSteps;
-  private final LongSupplier numbers;
+  private final LargeCall<ShardLoad, ReplicaStatus> steps;
+  private final LoadPieces pieces;
   private final NodeRequests requests;
 
   /**
@@ -42,70 +42,28 @@ public final class LoadTransport {
   public LoadTransport(
       NodeRequests requests, List<Shard> shards, LargeItems largeSteps, LongSupplier numbers) {
     this.shards = shards;
-    this.largeSteps = largeSteps;
-    this.numbers = numbers;
+
     this.requests = requests;
-    requests.serve(
-        CutMessage.BodyCase.LOAD,
-        request -> onPiece(request.getLoad()).thenApply(CutMessage.newBuilder()::setLoaded));
+    this.steps =
+        requests.serveLarge(
+            "load-step",
+            ShardLoad.parser(),
+            ReplicaStatus.parser(),
+            load -> loadHere(shards.get(load.getShard()), load.getStep()));
+    this.pieces =
+        new LoadPieces(largeSteps, numbers, (shard, step) -> loadHere(shards.get(shard), step));
+    requests.serve(CutMessage.BodyCase.LOAD, pieces::answer);
   }
 
   /** Makes one attempt, whose answer may be pending. */
   CompletionStage<ReplicaStatus> load(NodeId node, int shard, ReplicaLoad step) {
     if (node.equals(requests.self())) {
       return loadHere(shards.get(shard), step);
+    } else if (steps.isUnderstood()) {
+      ShardLoad load = ShardLoad.newBuilder().setShard(shard).setStep(step).build();
+      return steps.ask(node, load, Optional.of(PENDING));
     }
-    ByteString encoded = step.toByteString();
-    LoadPiece upload =
-        LoadPiece.newBuilder()
-            .setShard(shard)
-            .setUpload(numbers.getAsLong())
-            .setTotalBytes(encoded.size())
-            .build();
-    return sendFrom(0, encoded, upload, node);
-  }
-
-  private CompletionStage<ReplicaStatus> sendFrom(
-      int from, ByteString encoded, LoadPiece upload, NodeId node) {
-    int to = Math.min(encoded.size(), from + NodeRequests.PIECE_BYTES);
-    LoadPiece.Builder piece =
-        upload.toBuilder().setSkip(from).setBytes(encoded.substring(from, to));
-    CompletionStage<CutMessage> answer = requests.ask(node, CutMessage.newBuilder().setLoad(piece));
-    return to == encoded.size()
-        ? answer.thenApply(CutMessage::getLoaded)
-        : answer.thenCompose(kept ->
-            kept.getLoaded().getIsPending()
-                ? CompletableFuture.completedStage(PENDING)
-                : sendFrom(to, encoded, upload, node));
-  }
-
-  private CompletionStage<ReplicaStatus> onPiece(LoadPiece piece) {
-    Shard shard = shards.get(piece.getShard());
-    if (piece.getBytes().size() == piece.getTotalBytes()) {
-      return loadHere(shard, parse(piece.getBytes().asReadOnlyByteBuffer()));
-    }
-    LoadPiece upload = piece.toBuilder().clearSkip().clearBytes().build();
-    if (piece.getSkip() == 0) {
-      largeSteps.keep(shard.number(), upload, ByteBuffer.allocate(piece.getTotalBytes()));
-    }
-    ByteBuffer whole = largeSteps.get(shard.number(), upload).orElse(null);
-    if (whole == null) { // other large steps have the room
-      return CompletableFuture.completedStage(PENDING);
-    }
-    piece.getBytes().copyTo(whole.position(piece.getSkip()));
-    if (whole.hasRemaining()) {
-      return CompletableFuture.completedStage(ReplicaStatus.getDefaultInstance());
-    }
-    largeSteps.drop(shard.number(), upload);
-    return loadHere(shard, parse(whole.flip()));
-  }
-
-  private static ReplicaLoad parse(ByteBuffer encoded) {
-    try {
-      return ReplicaLoad.parseFrom(encoded);
-    } catch (InvalidProtocolBufferException e) {
-      throw new NoAnswer("cannot read a message of the restore: " + e.getMessage());
-    }
+    return pieces.send(piece -> requests.ask(node, piece), shard, step);
   }
 
   /**

@@ -26,6 +26,7 @@ final class PacedStream extends ChunkStream {
   private final InputStream in;
   private final Pace pace;
   private final boolean keepsTurn;
+  private final byte[] piece = new byte[PIECE_BYTES];
   private Runnable endTurn = () -> {};
 
   private PacedStream(InputStream in, Pace pace, boolean keepsTurn) {
@@ -51,7 +52,7 @@ final class PacedStream extends ChunkStream {
     endTurn.run();
     endTurn = awaitTurn();
     try {
-      return ByteBuffer.wrap(in.readNBytes(PIECE_BYTES));
+      return ByteBuffer.wrap(piece, 0, in.readNBytes(piece, 0, PIECE_BYTES));
     } finally {
       if (!keepsTurn) {
         endTurn.run();

@@ -76,7 +76,7 @@ class DirectPortTest {
     return DirectPort.open(settings(port), kit.system(), LEASE);
   }
 
-  private static DirectSettings settings(int port) {
+  static DirectSettings settings(int port) {
     InetSocketAddress bound = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     return new DirectSettings(0, bound, Optional.empty(), 256 << 10, 4);
   }
@@ -416,7 +416,7 @@ class DirectPortTest {
     }
   }
 
-  private static void makeKeys(Path file) throws IOException, InterruptedException {
+  static void makeKeys(Path file) throws IOException, InterruptedException {
     Process keytool =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
@@ -438,7 +438,7 @@ class DirectPortTest {
     assertThat(keytool.waitFor()).isZero();
   }
 
-  private static Config tls(Path keys) {
+  static Config tls(Path keys) {
     return ConfigFactory.parseString(
             """
             pekko.remote.artery {

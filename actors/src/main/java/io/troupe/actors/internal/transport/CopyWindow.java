@@ -1,17 +1,16 @@
-package io.troupe.actors.internal.group.replica;
+package io.troupe.actors.internal.transport;
 
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Limits the bytes of snapshots and of missed logs that all replicas of this node have on their way
- * to one other node. Beats, votes and callers wait behind those bytes: for the thread that
- * encrypts, in the sockets, and at the narrowest link. So the window follows the round trip, and
- * keeps that wait near {@link #TARGET_DELAY_NANOS}. One message may always be under way.
- * Thread-safe.
+ * Limits the bytes of snapshots, missed logs and bulk calls that this node has on their way to one
+ * other node. Beats, votes and callers wait behind those bytes: for the thread that encrypts, in
+ * the sockets, and at the narrowest link. So the window follows the round trip, and keeps that wait
+ * near {@link #TARGET_DELAY_NANOS}. One message may always be under way. Thread-safe.
  */
-final class CopyWindow {
+public final class CopyWindow {
   static final long TARGET_DELAY_NANOS = Duration.ofMillis(50).toNanos();
 
   /** A message whose arrival is not confirmed by then gives its room back. */
@@ -21,7 +20,7 @@ final class CopyWindow {
 
   private final long maxBytes;
 
-  /** Each replica has one turn here at most. */
+  /** Each replica has one turn here at most, and so have the bulk calls. */
   private final Set<Turn> waiting = new LinkedHashSet<>();
 
   private final Set<Turn> underWay = new LinkedHashSet<>();
@@ -35,9 +34,14 @@ final class CopyWindow {
     this.usedNanos = nowNanos;
   }
 
-  /** Returns when a replica last wanted to send. */
+  /** Returns when anything was last to be sent. */
   long usedNanos() {
     return usedNanos;
+  }
+
+  /** Returns how many bytes may be under way now. */
+  synchronized long limitBytes() {
+    return limitBytes;
   }
 
   /**
@@ -45,7 +49,7 @@ final class CopyWindow {
    *
    * @param onGranted is called if the turn had to wait, on any thread; must not block
    */
-  synchronized Turn queue(long bytes, Runnable onGranted, long nowNanos) {
+  public synchronized Turn queue(long bytes, Runnable onGranted, long nowNanos) {
     Turn turn = new Turn(bytes, onGranted);
     if (underWayBytes < limitBytes) {
       grant(turn, nowNanos);
@@ -56,7 +60,7 @@ final class CopyWindow {
   }
 
   /** The place of one message, first in the queue and then in the window. */
-  final class Turn {
+  public final class Turn {
     private final long bytes;
     private final Runnable onGranted;
     private long sinceNanos;
@@ -67,7 +71,7 @@ final class CopyWindow {
     }
 
     /** Returns whether the message may be sent. If so, its round trip begins. */
-    boolean tryUse(long nowNanos) {
+    public boolean tryUse(long nowNanos) {
       synchronized (CopyWindow.this) {
         usedNanos = nowNanos;
         sinceNanos = nowNanos;
@@ -76,14 +80,14 @@ final class CopyWindow {
       }
     }
 
-    boolean isUnderWay(long nowNanos) {
+    public boolean isUnderWay(long nowNanos) {
       synchronized (CopyWindow.this) {
         return underWay.contains(this) && nowNanos - sinceNanos < LOST_NANOS;
       }
     }
 
     /** The other node has answered a question that was sent behind the message. */
-    void arrived(long nowNanos) {
+    public void arrived(long nowNanos) {
       synchronized (CopyWindow.this) {
         if (underWay.contains(this)) {
           adapt(bytes, Math.max(1, nowNanos - sinceNanos));
@@ -93,7 +97,7 @@ final class CopyWindow {
     }
 
     /** Gives the place up. */
-    void end(long nowNanos) {
+    public void end(long nowNanos) {
       synchronized (CopyWindow.this) {
         waiting.remove(this);
         underWayBytes -= underWay.remove(this) ? bytes : 0;

@@ -1,4 +1,4 @@
-package io.troupe.actors.internal.group.replica;
+package io.troupe.actors.internal.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.troupe.actors.internal.group.replica;
+package io.troupe.actors.internal.transport;
 
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.protocols.NodeId;
@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** The {@link CopyWindow} of each node to which this node copies. Thread-safe. */
-public final class CopyWindows {
+final class CopyWindows {
   /** After such a pause, the way to a node is measured anew. */
   private static final long UNUSED_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -17,7 +17,7 @@ public final class CopyWindows {
   private final Map<NodeId, CopyWindow> windows = new HashMap<>();
   private final long maxBytes;
 
-  public CopyWindows(Heap heap) {
+  CopyWindows(Heap heap) {
     this.maxBytes = heap.budget(MAX_BYTES);
   }
 
