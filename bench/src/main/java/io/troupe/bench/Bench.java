@@ -1,18 +1,15 @@
 package io.troupe.bench;
 
-import io.troupe.bench.engines.EnginesBenchmark;
 import io.troupe.bench.entity.BackupBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
 import io.troupe.bench.entity.LoneBenchmark;
 import io.troupe.bench.entity.RestartBenchmark;
 import io.troupe.bench.events.BusyBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
-import io.troupe.bench.events.FillBenchmark;
 import io.troupe.bench.events.IdleBenchmark;
 import io.troupe.bench.events.LatencyBenchmark;
 import io.troupe.bench.events.MigrateBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
-import io.troupe.bench.events.SizeBenchmark;
 import io.troupe.bench.events.TripsBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
@@ -20,6 +17,7 @@ import io.troupe.bench.journal.JournalBenchmark;
 import io.troupe.bench.once.CallsBenchmark;
 import io.troupe.bench.once.OnceBenchmark;
 import io.troupe.bench.ring.RingBenchmark;
+import io.troupe.bench.size.SizeBenchmark;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -39,9 +37,7 @@ import picocli.CommandLine.Command;
       EventsBenchmark.class,
       TripsBenchmark.class,
       BusyBenchmark.class,
-      FillBenchmark.class,
       SizeBenchmark.class,
-      EnginesBenchmark.class,
       OnceBenchmark.class,
       CallsBenchmark.class,
       ViewsBenchmark.class,

@@ -8,7 +8,6 @@ import io.troupe.bench.driver.Rounds;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.entity.OutageTables;
 import io.troupe.bench.events.EventTables;
-import io.troupe.bench.events.RecoveryTables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -29,17 +28,11 @@ final class PageBenchmark extends NodesBenchmark {
   enum Part {
     EVENTS,
     FAILOVER,
-    RESTART,
-    RECOVERY
+    RESTART
   }
 
   @Option(names = "--parts", split = ",", description = "What is measured.")
   private List<Part> parts = List.of(Part.values());
-
-  @Option(
-      names = "--gigabytes",
-      description = "Of the events that are restored: a million for each gigabyte.")
-  private double gigabytes = 0.5;
 
   @Option(
       names = "--max-others",
@@ -55,11 +48,6 @@ final class PageBenchmark extends NodesBenchmark {
 
   @Override
   protected void checkOptions() {
-    require(
-        gigabytes >= 0.01 && gigabytes <= 100,
-        "--gigabytes",
-        gigabytes,
-        "must be from 0.01 to 100");
     requireAtLeast(1, "--max-others", List.of(maxOthersPercent));
     requireWritable("--plot", plot);
   }
@@ -84,7 +72,6 @@ final class PageBenchmark extends NodesBenchmark {
             new EventTables(page, turns, rounds, forks).measure(warmupSeconds, seconds, plot);
         case FAILOVER -> new OutageTables(page, turns, forks).measureFailover();
         case RESTART -> new OutageTables(page, turns, forks).measureRestart();
-        case RECOVERY -> new RecoveryTables(page, turns, gigabytes, forks).measure();
       }
     }
     return page.toString();

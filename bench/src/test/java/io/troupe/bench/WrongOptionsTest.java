@@ -51,8 +51,7 @@ class WrongOptionsTest {
     "lone, --stores",
     "restart, --stores",
     "entities, --build",
-    "busy, --build",
-    "engines, --builds"
+    "busy, --build"
   })
   void an_unknown_commit_is_refused_before_anything_is_measured(String command, String option) {
     String unknown = "0123456789abcdef";

@@ -54,12 +54,6 @@ public enum Figure {
   CPU_PERCENT("% CPU", "%.0f"),
   /** The measured time. */
   SECONDS("s", "%.1f"),
-  /** The longest time in which no write at all was answered. */
-  SILENCE_MILLIS("silence ms", "%,.0f"),
-  /** The slowest read beside the writes. */
-  READ_MILLIS("read ms", "%,.0f"),
-  /** The size of all events that were acknowledged. */
-  GIGABYTES("GB", "%.1f"),
   /** Events that were acknowledged, read back, and compared. */
   VERIFIED("read back", "%,.0f");
 

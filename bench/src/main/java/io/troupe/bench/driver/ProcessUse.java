@@ -26,19 +26,45 @@ public record ProcessUse(double cpuSeconds, double compilerSeconds, long written
 
   private static final int TICKS_OF_ENDED_CHILDREN = 14;
 
-  public static ProcessUse of(long pid) throws IOException {
+  public static ProcessUse of(long pid) {
     Duration cpu = ProcessHandle.of(pid).flatMap(it -> it.info().totalCpuDuration()).orElseThrow();
     long compilers =
         Stream.ofNullable(new File("/proc/" + pid + "/task").listFiles())
             .flatMap(Stream::of)
             .mapToLong(thread -> ForkedNodes.compilerCpuNanos(thread.toPath()))
             .sum();
-    long written =
-        Files.readAllLines(Path.of("/proc/" + pid + "/io")).stream()
-            .filter(line -> line.startsWith(WRITTEN))
-            .mapToLong(line -> Long.parseLong(line.substring(WRITTEN.length())))
-            .sum();
+    long written = field(Path.of("/proc/" + pid + "/io"), WRITTEN);
     return new ProcessUse((cpu.toNanos() - compilers) / 1e9, compilers / 1e9, written);
+  }
+
+  /** Returns the bytes that the threads of a process have written whose names begin with a text. */
+  public static long writtenByThreads(long pid, String name) {
+    return Stream.ofNullable(new File("/proc/" + pid + "/task").listFiles())
+        .flatMap(Stream::of)
+        .map(File::toPath)
+        .filter(thread -> linesOf(thread.resolve("comm")).anyMatch(line -> line.startsWith(name)))
+        .mapToLong(thread -> field(thread.resolve("io"), WRITTEN))
+        .sum();
+  }
+
+  /** Returns the resident memory of a process without its mapped files; 0 if it has ended. */
+  public static long anonymousBytes(long pid) {
+    return field(Path.of("/proc/" + pid + "/status"), "RssAnon:") << 10;
+  }
+
+  private static long field(Path file, String name) {
+    return linesOf(file)
+        .filter(line -> line.startsWith(name))
+        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+        .sum();
+  }
+
+  private static Stream<String> linesOf(Path file) {
+    try {
+      return Files.readAllLines(file).stream();
+    } catch (IOException ended) {
+      return Stream.empty();
+    }
   }
 
   /** Returns the CPU of all processes that stem from this JVM, also of those that have ended. */

@@ -27,14 +27,6 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   /** With the other fields, an event has 500 bytes. */
   private static final int TEXT_LENGTH = 469;
 
-  /** An event with such a text has 2,000 bytes. */
-  static final int LONG_TEXT_LENGTH = 1_969;
-
-  /** The number of events that one {@link PostLong} stores. */
-  static final int LONG_EVENTS = 10;
-
-  private static final int OTHER_FIELDS_BYTES = 31;
-
   /** Texts are pieces of this one, so they can be checked, and cannot be compressed away. */
   private static final String TEXTS = randomText(4 << 20);
 
@@ -50,8 +42,6 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
     }
   }
 
-  record PostLong(ActorRef<Reply> replyTo) implements Command {}
-
   /** Stores what the entity lacks of so many events, in one write, and stops it. Safe to repeat. */
   record Fill(int events, ActorRef<Reply> replyTo) implements Command {}
 
@@ -63,9 +53,9 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   record Reply(long count, int node) implements Cbor {}
 
   record Posted(long number, int textId, String text) implements Cbor {
-    static Posted random(long number, int length) {
-      int textId = ThreadLocalRandom.current().nextInt(TEXTS.length() - length);
-      return new Posted(number, textId, TEXTS.substring(textId, textId + length));
+    static Posted random(long number) {
+      int textId = ThreadLocalRandom.current().nextInt(TEXTS.length() - TEXT_LENGTH);
+      return new Posted(number, textId, TEXTS.substring(textId, textId + TEXT_LENGTH));
     }
 
     boolean isIntact() {
@@ -86,10 +76,6 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
     this.hasSnapshots = hasSnapshots;
     this.hash = hashOf(id);
     this.tags = Set.of(tagOf(id));
-  }
-
-  static int eventBytes(int textLength) {
-    return textLength + OTHER_FIELDS_BYTES;
   }
 
   private static int hashOf(PersistenceId id) {
@@ -131,16 +117,10 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
                     .persist(new Posted(state.count() + 1, post.textId(), post.text()))
                     .thenReply(post.replyTo(), this::reply))
         .onCommand(
-            PostLong.class,
-            (state, post) ->
-                Effect()
-                    .persist(events(state, LONG_EVENTS, LONG_TEXT_LENGTH))
-                    .thenReply(post.replyTo(), this::reply))
-        .onCommand(
             Fill.class,
             (state, post) ->
                 Effect()
-                    .persist(events(state, post.events() - (int) state.count(), TEXT_LENGTH))
+                    .persist(events(state, post.events() - (int) state.count()))
                     .thenStop()
                     .thenReply(post.replyTo(), this::reply))
         .onCommand(Get.class, (state, get) -> Effect().reply(get.replyTo(), reply(state)))
@@ -148,9 +128,9 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
         .build();
   }
 
-  private static List<Posted> events(State state, int count, int textLength) {
+  private static List<Posted> events(State state, int count) {
     return IntStream.rangeClosed(1, count)
-        .mapToObj(next -> Posted.random(state.count() + next, textLength))
+        .mapToObj(next -> Posted.random(state.count() + next))
         .toList();
   }
 

@@ -45,21 +45,11 @@ final class Accounts {
 
   /** Has an entity store an event, asked at the given node. */
   CompletionStage<Reply> post(int entity, int node) {
-    return post(entity, node, Account.Post::random, 1);
-  }
-
-  /** Has an entity store several long events. */
-  CompletionStage<Reply> postLong(int entity) {
-    return post(entity, 0, Account.PostLong::new, Account.LONG_EVENTS);
-  }
-
-  private CompletionStage<Reply> post(
-      int entity, int node, Function<ActorRef<Reply>, Command> command, int count) {
-    sent.addAndGet(entity, count);
-    return ask(entity, node, command)
+    sent.incrementAndGet(entity);
+    return ask(entity, node, Account.Post::random)
         .thenApplyAsync(
             reply -> {
-              acknowledged.addAndGet(entity, count);
+              acknowledged.incrementAndGet(entity);
 
               return reply;
             },

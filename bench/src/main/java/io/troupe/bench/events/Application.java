@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The nodes of a {@link Deployment} that run in this JVM: one of them, or all with their database.
  */
-final class Application implements AutoCloseable {
-  static final String SYSTEM = "accounts";
+public final class Application implements AutoCloseable {
+  public static final String SYSTEM = "accounts";
 
   /** Entities whose ids begin with this take no snapshots. */
   static final String WITHOUT_SNAPSHOTS = "plain";
@@ -34,7 +34,7 @@ final class Application implements AutoCloseable {
   private final String settings;
   private final int firstNode;
   private final List<Integer> ports;
-  private Nodes nodes;
+  private final Nodes nodes;
   private final List<ClusterSharding> shardings = new ArrayList<>();
   private final @Nullable Postgres database;
 
@@ -83,18 +83,8 @@ final class Application implements AutoCloseable {
     return started;
   }
 
-  void stopNodes() {
-    nodes.close();
-    shardings.clear();
-  }
-
-  /** Starts the stopped nodes on their data. */
-  void startNodes() {
-    nodes = newNodes();
-  }
-
   /** Starts a node with the entities. */
-  static ActorSystem<Void> start(Store store, int node, int port, String settings) {
+  private static ActorSystem<Void> start(Store store, int node, int port, String settings) {
     ActorSystem<Void> system = Nodes.start(SYSTEM, port, settings);
     ClusterSharding sharding = store.sharding(system);
 
@@ -111,12 +101,9 @@ final class Application implements AutoCloseable {
     return system;
   }
 
-  String settings() {
-    return settings;
-  }
-
   /** Returns the settings of all nodes, in HOCON. */
-  static String settings(Deployment deployment, ClusterSpec spec, Optional<String> databaseUrl) {
+  public static String settings(
+      Deployment deployment, ClusterSpec spec, Optional<String> databaseUrl) {
     String place =
         switch (deployment.store()) {
           case TROUPE ->

@@ -6,8 +6,8 @@ package io.troupe.bench.events;
  * @param standbys of PostgreSQL's primary server
  * @param shards of Troupe, or of Cluster Sharding without a store
  */
-record Deployment(Store store, int nodes, int standbys, int shards) {
-  Deployment(Store store, int nodes, int standbys) {
+public record Deployment(Store store, int nodes, int standbys, int shards) {
+  public Deployment(Store store, int nodes, int standbys) {
     this(store, nodes, standbys, 31);
   }
 }

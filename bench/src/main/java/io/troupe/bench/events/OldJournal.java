@@ -1,49 +1,31 @@
 package io.troupe.bench.events;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import java.util.Objects;
 
 /** The tables of {@code pekko-persistence-jdbc}, filled by SQL as the plugin would fill them. */
 final class OldJournal {
   static final String TAG = "accounts";
 
-  private static final String SCHEMA = "/schema/postgres/postgres-create-schema.sql";
   private static final int JACKSON_JSON = 31;
-  private static final int USUAL_NOTE_LENGTH = 64;
-  private static final int OTHER_FIELDS_BYTES = 45;
+  private static final int NOTE_LENGTH = 64;
 
   /** About 100 bytes as JSON. It names its own place, so that it can be checked. */
   public record Booked(int entity, long number, String note) {}
 
   private final Postgres database;
   private final int entities;
-  private final int noteLength;
+
   private long sequenceNr;
 
-  private OldJournal(Postgres database, int entities, int noteLength) {
-    this.noteLength = noteLength;
+  private OldJournal(Postgres database, int entities) {
     this.database = database;
     this.entities = entities;
   }
 
   /** Creates the tables, in which the entities have taken turns to write their events. */
   static OldJournal filled(Postgres database, int entities, int eventsEach) throws IOException {
-    return filled(database, entities, eventsEach, USUAL_NOTE_LENGTH + OTHER_FIELDS_BYTES);
-  }
-
-  /** Does the same with events of about this size. PostgreSQL compresses none under 2 KB. */
-  static OldJournal filled(Postgres database, int entities, int eventsEach, int eventBytes)
-      throws IOException {
-    try (InputStream schema = OldJournal.class.getResourceAsStream(SCHEMA)) {
-      new String(Objects.requireNonNull(schema).readAllBytes(), UTF_8)
-          .transform(all -> List.of(all.strip().split(";")))
-          .forEach(database::execute);
-    }
-    OldJournal journal = new OldJournal(database, entities, eventBytes - OTHER_FIELDS_BYTES);
+    database.createJournalTables();
+    OldJournal journal = new OldJournal(database, entities);
     for (int event = 0; event < eventsEach; event++) {
       journal.add(entities);
     }
@@ -92,6 +74,6 @@ final class OldJournal {
                 entities / count,
                 count - 1,
                 TAG,
-                noteLength));
+                NOTE_LENGTH));
   }
 }

@@ -1,9 +1,14 @@
 package io.troupe.bench.events;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -11,19 +16,22 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /** A primary server and its streaming standbys, one of which must have synced each commit. */
-final class Postgres implements AutoCloseable {
+public final class Postgres implements AutoCloseable {
   /** The defaults are for a far smaller machine. Every commit is synced, as by default. */
   private static final List<String> SETTINGS =
       List.of("shared_buffers=512MB", "max_wal_size=4GB", "wal_keep_size=1GB");
 
   private static final String QUORUM = "synchronous_standby_names=ANY 1 (*)";
 
+  private static final String SCHEMA = "/schema/postgres/postgres-create-schema.sql";
+
   private final PostgresServer primary;
+  private final List<String> settings = new ArrayList<>(SETTINGS);
   private final int publishedPort;
   private final List<PostgresServer> standbys = new ArrayList<>();
 
-  /** Starts the servers with an empty database, each in a new directory below this one. */
-  Postgres(Path directory, int standbyCount) {
+  /** Starts the servers, each in a directory below this one. A missing primary begins empty. */
+  public Postgres(Path directory, int standbyCount) {
     this(directory, standbyCount, IntUnaryOperator.identity());
   }
 
@@ -33,16 +41,15 @@ final class Postgres implements AutoCloseable {
    * @param publish turns the primary's port into the one that its clients and standbys use
    */
   Postgres(Path directory, int standbyCount, IntUnaryOperator publish) {
-    this.primary = PostgresServer.create(directory.resolve("primary"));
+    this.primary = PostgresServer.primary(directory.resolve("primary"));
     this.publishedPort = publish.applyAsInt(primary.port());
     try {
-      List<String> settings = new ArrayList<>(SETTINGS);
       if (standbyCount > 0) {
         settings.add(QUORUM);
       }
       primary.start(settings);
       for (int number = 1; number <= standbyCount; number++) {
-        standbys.add(PostgresServer.standby(directory.resolve("standby" + number), publishedPort));
+        standbys.add(PostgresServer.standby(directoryOfStandby(directory, number), publishedPort));
       }
       if (standbyCount > 0) {
         startStandbys();
@@ -53,12 +60,17 @@ final class Postgres implements AutoCloseable {
     }
   }
 
+  public static Path directoryOfStandby(Path directory, int number) {
+    return directory.resolve("standby" + number);
+  }
+
   /** Shows that replication is synchronous: a commit waits until a standby has started. */
   private void startStandbys() {
     CompletableFuture<String> commit =
-        CompletableFuture.supplyAsync(() -> primary.execute("create table waits_for_standby ()"));
+        CompletableFuture.supplyAsync(
+            () -> primary.execute("create table waits (); drop table waits"));
     awaitCount("a commit waits for a standby", "pg_stat_activity where wait_event = 'SyncRep'", 1);
-    standbys.forEach(standby -> standby.start(SETTINGS));
+    standbys.forEach(standby -> standby.follow(publishedPort, SETTINGS));
     commit.orTimeout(PostgresServer.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     awaitStandbys();
   }
@@ -81,18 +93,34 @@ final class Postgres implements AutoCloseable {
   }
 
   /** Copies the primary into a new directory by {@code pg_basebackup}. */
-  void copyTo(Path directory) {
+  public void copyTo(Path directory) {
     PostgresServer.standby(directory, publishedPort).close();
   }
 
-  /** Does not compress, as a backup of Troupe does not. */
-  void dumpTo(Path file) {
-    primary.runClient("pg_dump", "--format=custom", "--compress=0", "--file=" + file);
+  /** Empties the primary's buffers, and has it read its settings again. */
+  public void restartPrimary() {
+    primary.stop();
+    primary.start(settings);
+  }
+
+  /** Creates the tables of {@code pekko-persistence-jdbc}. */
+  public void createJournalTables() throws IOException {
+    try (InputStream schema = Postgres.class.getResourceAsStream(SCHEMA)) {
+      new String(Objects.requireNonNull(schema).readAllBytes(), UTF_8)
+          .transform(all -> List.of(all.strip().split(";")))
+          .forEach(this::execute);
+    }
+  }
+
+  /** Does not compress, which would take longer than the dump itself. */
+  public void dumpTo(Path directory, int jobs) {
+    primary.runClient(
+        "pg_dump", "--format=directory", "--jobs=" + jobs, "--compress=0", "--file=" + directory);
   }
 
   /** Returns when the tables and their indexes are on disk, and all standbys have applied them. */
-  void restoreFrom(Path dump) {
-    primary.runClient("pg_restore", "--exit-on-error", dump.toString());
+  public void restoreFrom(Path dump, int jobs) {
+    primary.runClient("pg_restore", "--exit-on-error", "--jobs=" + jobs, dump.toString());
     primary.execute("checkpoint");
     String end = primary.execute("select pg_current_wal_lsn()");
     awaitCount(
@@ -101,7 +129,7 @@ final class Postgres implements AutoCloseable {
         standbys.size());
   }
 
-  String url() {
+  public String url() {
     return PostgresServer.url(publishedPort);
   }
 
@@ -110,7 +138,7 @@ final class Postgres implements AutoCloseable {
   }
 
   /** Runs a statement on the primary, and returns the first value of its result. */
-  String execute(String sql) {
+  public String execute(String sql) {
     return primary.execute(sql);
   }
 

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,7 @@ final class PostgresServer implements AutoCloseable {
   private PostgresServer(Path data) {
     this.data = data;
     try {
-      Files.createDirectory(data);
+      Files.createDirectories(data);
       Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
       if (IS_ROOT) {
         Files.setOwner(
@@ -54,24 +55,42 @@ final class PostgresServer implements AutoCloseable {
     }
   }
 
-  /** Makes an empty database in a new directory. */
-  static PostgresServer create(Path data) {
+  /** Makes an empty database, unless the directory exists. */
+  static PostgresServer primary(Path data) {
     programs();
+    boolean isNew = Files.notExists(data);
     PostgresServer server = new PostgresServer(data);
-    server.run("initdb", "--username=bench", "--auth=trust", "--encoding=UTF8", "--locale=C");
+    if (isNew) {
+      server.run("initdb", "--username=bench", "--auth=trust", "--encoding=UTF8", "--locale=C");
+    }
     return server;
   }
 
-  /** Copies the server at a port. Once started, the copy follows it under the directory's name. */
+  /** Copies the server at a port, unless the directory exists. */
   static PostgresServer standby(Path copy, int port) {
+    boolean isNew = Files.notExists(copy);
     PostgresServer standby = new PostgresServer(copy);
-    standby.run(
-        "pg_basebackup",
-        "--write-recovery-conf",
-        "--checkpoint=fast",
-        "--dbname=host=127.0.0.1 port=%d user=bench application_name=%s"
-            .formatted(port, copy.getFileName()));
+    if (isNew) {
+      standby.run(
+          "pg_basebackup",
+          "--write-recovery-conf",
+          "--checkpoint=fast",
+          "--no-manifest",
+          "--dbname=" + standby.connectionTo(port));
+    }
     return standby;
+  }
+
+  private String connectionTo(int primaryPort) {
+    return "host=127.0.0.1 port=%d user=bench application_name=%s"
+        .formatted(primaryPort, data.getFileName());
+  }
+
+  /** Starts a copy, which follows the server at a port under the name of its own directory. */
+  void follow(int primaryPort, List<String> settings) {
+    start(
+        Stream.concat(settings.stream(), Stream.of("primary_conninfo=" + connectionTo(primaryPort)))
+            .toList());
   }
 
   /**
@@ -173,7 +192,13 @@ final class PostgresServer implements AutoCloseable {
     }
   }
 
-  /** Stops the server without a checkpoint: nobody opens its data again. */
+  /** Stops the server with a checkpoint. */
+  void stop() {
+    run("pg_ctl", "stop", "--mode=fast");
+    Objects.requireNonNull(process).onExit().join();
+  }
+
+  /** Stops the server without a checkpoint. */
   @Override
   public void close() {
     if (process != null && process.isAlive()) {

@@ -10,7 +10,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 
 /** Asks many entities outside of a measurement. */
-final class Requests {
+public final class Requests {
   /** So many writers of a node fill a store fast, as they share syncs. */
   static final int WRITERS = 128;
 
@@ -32,7 +32,7 @@ final class Requests {
   }
 
   /** Repeats a request that fails: it may be lost while the cluster forms, or a shard moves. */
-  static <T> CompletionStage<T> patiently(Supplier<CompletionStage<T>> request) {
+  public static <T> CompletionStage<T> patiently(Supplier<CompletionStage<T>> request) {
     CompletableFuture<T> reply = request.get().toCompletableFuture();
     for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
       reply = reply.exceptionallyCompose(lost -> request.get());

@@ -6,7 +6,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 
 /** The place where entities keep their events, and its settings. */
-enum Store {
+public enum Store {
   TROUPE(
       "troupe.sharding.query",
       """
@@ -56,7 +56,7 @@ enum Store {
     this.settings = settings;
   }
 
-  ClusterSharding sharding(ActorSystem<?> system) {
+  public ClusterSharding sharding(ActorSystem<?> system) {
     return this == TROUPE ? ReplicatedSharding.get(system) : ClusterSharding.get(system);
   }
 

@@ -28,11 +28,10 @@ import org.apache.pekko.projection.javadsl.SourceProvider;
 import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
 
 /**
- * One node's workers of a projection that reads the {@link Past} from its beginning. A worker reads
- * a tag, as {@code pekko-persistence-jdbc} has no slices. Its offsets go to the store of the
- * events.
+ * One node's workers of a projection that reads the journal from its beginning. A worker reads a
+ * tag, as {@code pekko-persistence-jdbc} has no slices. Its offsets go to the store of the events.
  */
-final class TagReplay {
+public final class TagReplay {
   private static final long MAX_MINUTES = 10;
   private static final String URL = "pekko-persistence-jdbc.shared-databases.slick.db.url";
 
@@ -40,19 +39,19 @@ final class TagReplay {
   private final Store store;
 
   /** The connection of each tag's workers, which ends with the JVM. */
-  private final Map<Integer, SharedSession> sessions = new HashMap<>();
+  private final Map<String, SharedSession> sessions = new HashMap<>();
 
-  TagReplay(ActorSystem<?> system, Store store) {
+  public TagReplay(ActorSystem<?> system, Store store) {
     this.system = system;
     this.store = store;
   }
 
-  void createTables() {
-    SharedSession session = sessionOf(0);
+  public void createTables() {
+    SharedSession session = sessionOf(Past.tag(0));
     Waiting.get(JdbcProjection.createTablesIfNotExists(() -> session, system));
   }
 
-  /** Returns when new workers have handled these tags of so many entities. */
+  /** Returns when new workers have handled these tags of so many entities of the {@link Past}. */
   void run(IntStream tags, int entities) {
     CompletableFuture.allOf(
             tags.mapToObj(tag -> start(tag, entities)).toArray(CompletableFuture<?>[]::new))
@@ -62,24 +61,31 @@ final class TagReplay {
 
   private CompletableFuture<?> start(int tag, int entities) {
     Counter counter = new Counter(Past.share(entities, tag, Past.TAGS).count());
-    ProjectionId id = ProjectionId.of(UUID.randomUUID().toString(), Past.tag(tag));
+    return start(Past.tag(tag), counter, counter.ended);
+  }
+
+  /** Starts a new worker, and stops it when {@code ended} completes. */
+  public <E> CompletableFuture<?> start(
+      String tag, Handler<EventEnvelope<E>> handler, CompletableFuture<?> ended) {
+    ProjectionId id = ProjectionId.of(UUID.randomUUID().toString(), tag);
     ActorRef<ProjectionBehavior.Command> worker =
         system.systemActorOf(
-            ProjectionBehavior.create(projection(id, tag, counter)), id.name(), Props.empty());
-    return counter.ended.thenRun(() -> worker.tell(ProjectionBehavior.stopMessage()));
+            ProjectionBehavior.create(projection(id, tag, handler)), id.name(), Props.empty());
+    return ended.thenRun(() -> worker.tell(ProjectionBehavior.stopMessage()));
   }
 
-  private Projection<EventEnvelope<Posted>> projection(ProjectionId id, int tag, Counter counter) {
-    SourceProvider<Offset, EventEnvelope<Posted>> source =
-        EventSourcedProvider.eventsByTag(system, store.readJournal(), Past.tag(tag));
+  private <E> Projection<EventEnvelope<E>> projection(
+      ProjectionId id, String tag, Handler<EventEnvelope<E>> handler) {
+    SourceProvider<Offset, EventEnvelope<E>> source =
+        EventSourcedProvider.eventsByTag(system, store.readJournal(), tag);
     if (store == Store.TROUPE) {
-      return ReplicatedProjection.atLeastOnce(id, source, () -> counter);
+      return ReplicatedProjection.atLeastOnce(id, source, () -> handler);
     }
     SharedSession session = sessionOf(tag);
-    return JdbcProjection.atLeastOnceAsync(id, source, () -> session, () -> counter, system);
+    return JdbcProjection.atLeastOnceAsync(id, source, () -> session, () -> handler, system);
   }
 
-  private SharedSession sessionOf(int tag) {
+  private SharedSession sessionOf(String tag) {
     return sessions.computeIfAbsent(tag, first -> connect());
   }
 

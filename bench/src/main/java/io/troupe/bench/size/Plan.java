@@ -1,0 +1,25 @@
+package io.troupe.bench.size;
+
+import io.troupe.bench.driver.ForkedJvm;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The options of a run, which are the same for both sides.
+ *
+ * @param rate of the callers, a second; beside a replay it is {@link Side#RATE_BESIDE_REPLAY}
+ * @param seconds of {@link Row#WRITES}
+ * @param replayed the events of {@link Row#REPLAY}
+ */
+record Plan(
+    Dataset data,
+    Set<Row> rows,
+    int rate,
+    int seconds,
+    int warmupSeconds,
+    int replayed,
+    ForkedJvm.Options forks) {
+  boolean has(Row... any) {
+    return Stream.of(any).anyMatch(rows::contains);
+  }
+}
