@@ -272,7 +272,9 @@ class StoreSimulation extends OutageWorld {
     noteFault();
     RandomGenerator choice = stream("restore");
     int shards = List.of(2, 3, 5).get(choice.nextInt(3));
+    ReferenceStore old = evidence.store();
     replaceCluster(shards, () -> watchStore(shards));
+    evidence.store().offsets().follow(old.offsets());
     if (has(Ingredient.WRONG_TIME)) {
       setAllClocks(Duration.ofMinutes(-5)); // or offsets and tokens would grow with the time alone
     }

@@ -11,16 +11,25 @@ import java.util.stream.Collectors;
 
 /** Runs scenarios on the code that this class was loaded with. */
 public final class MutantRun {
+  private static final String CUT = "cut=";
+  private static final String RESTORE = "restore=";
+
   private MutantRun() {}
 
   /**
    * Returns what a run finds, or an empty string.
    *
-   * @param run a simulation, some seeds of one, or {@code with=} and ingredients of the store
+   * @param run a simulation, some seeds of one, {@code with=} and ingredients of the store, or
+   *     {@code cut=} or {@code restore=} and a scenario, which needs no seed
    */
   public static String violation(String run, long seed) {
     try {
       switch (run) {
+        case String it when it.startsWith(CUT) ->
+            new CutRulesTest().play(CutRulesTest.Scenario.valueOf(it.substring(CUT.length())));
+        case String it when it.startsWith(RESTORE) ->
+            new RestoreRulesTest()
+                .play(RestoreRulesTest.Scenario.valueOf(it.substring(RESTORE.length())));
         case "deposed-leader" -> BroughtSupportTest.wakeDeposedLeader((int) seed);
         case "raft-members" -> runIf(seed, RaftScenario::moves);
         case "raft-leases" -> runIf(seed, RaftScenario::leases);

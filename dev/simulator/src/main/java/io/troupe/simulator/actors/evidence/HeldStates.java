@@ -29,7 +29,10 @@ final class HeldStates {
   void committed(Commit commit, Supplier<ShardState> state) {
     for (Change change : commit.changesOf('b')) {
       if (Arrays.equals(change.key(), new ShardKeys(commit.shard()).hold())) {
-        holds.remove(commit.shard());
+        Hold ended = holds.remove(commit.shard());
+        if (ended != null && commit.command().getCutStep().getKind() != CutStep.Kind.RELEASE) {
+          byCut.remove(ended.cut());
+        }
         change.after(CutStep.parser()).ifPresent(it -> held(it.getCut(), state.get()));
       }
     }
@@ -45,7 +48,10 @@ final class HeldStates {
     }
   }
 
-  /** Returns the states at which a cut has held the shards; empty unless it held all at once. */
+  /**
+   * Returns the states at which a cut has held the shards; empty unless it held all at once, and no
+   * hold was broken.
+   */
   Optional<List<ShardState>> at(long cut) {
     return Optional.ofNullable(byCut.get(cut));
   }

@@ -10,15 +10,29 @@ import java.util.TreeSet;
 
 /**
  * G5: a shard has no event or state at an offset that its leader has promised to leave out, and
- * never gets one. That holds whether or not a query goes on from the promise.
+ * never gets one. That holds whether or not a query goes on from the promise. And each new offset
+ * of a restored store exceeds all those of the old cluster.
  */
 public final class OffsetPromises {
   private final Findings findings;
   private final Map<Integer, NavigableSet<Long>> given = new HashMap<>();
   private final Map<Integer, Long> promised = new HashMap<>();
 
+  /** The greatest offset of the cluster from whose backup this one is restored. */
+  private long ofOldCluster;
+
   OffsetPromises(Findings findings) {
     this.findings = findings;
+  }
+
+  /** This store takes the place of another, and will restore a backup of it. */
+  public void follow(OffsetPromises old) {
+    ofOldCluster =
+        old.given.values().stream()
+            .filter(it -> !it.isEmpty())
+            .mapToLong(NavigableSet::last)
+            .max()
+            .orElse(0);
   }
 
   void committed(Commit commit) {
@@ -32,8 +46,16 @@ public final class OffsetPromises {
 
   private void given(Commit commit, long offset) {
     long limit = promised.getOrDefault(commit.shard(), 0L);
+    boolean isNew = offset != 0 && offsetsOf(commit.shard()).add(offset);
     findings.require(
-        offset == 0 || !offsetsOf(commit.shard()).add(offset) || offset > limit,
+        !isNew || commit.command().hasLoad() || offset > ofOldCluster,
+        "G5",
+        "%s gives out the offset %d, but the old cluster has reached %d",
+        commit,
+        offset,
+        ofOldCluster);
+    findings.require(
+        !isNew || offset > limit,
         "G5",
         "%s gives out the offset %d, after a promise of none up to %d",
         commit,

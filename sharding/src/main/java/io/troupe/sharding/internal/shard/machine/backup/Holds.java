@@ -64,7 +64,7 @@ public final class Holds {
 
   public Reply apply(CutStep step) {
     long cut = step.getCut();
-    boolean isHeld = hold != null && hold.getCut() == cut;
+    boolean isHeld = isHeldBy(cut);
     switch (step.getKind()) {
       case HOLD -> begin(step);
       case RELEASE -> {
@@ -91,6 +91,10 @@ public final class Holds {
               "a command of a later release of Troupe: upgrade this node");
     }
     return Replies.DONE;
+  }
+
+  private boolean isHeldBy(long cut) {
+    return hold != null && hold.getCut() == cut;
   }
 
   /** A hold breaks an earlier one. */
