@@ -51,7 +51,12 @@ public sealed interface Output {
      */
     public RaftMessage.InstallSnapshot message(
         long lengthBytes, int checksum, long chunkOffset, Bytes chunk) {
-      SnapshotFile file = new SnapshotFile(position, members, lengthBytes, checksum);
+      return message(
+          new SnapshotFile(position, members, lengthBytes, checksum), chunkOffset, chunk);
+    }
+
+    /** Does the same for a file that the shell has named, with this position and these members. */
+    public RaftMessage.InstallSnapshot message(SnapshotFile file, long chunkOffset, Bytes chunk) {
       return new RaftMessage.InstallSnapshot(term, file, chunkOffset, chunk, round);
     }
   }

@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.actors.internal.wire.BulkChunk;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Item;
@@ -82,6 +83,15 @@ final class Parcel {
   /** Returns the size of the message, without the headers of a transport. */
   int sizeBytes() {
     return bytes.size();
+  }
+
+  /** Returns how many bytes of bulk calls it carries. */
+  int bulkCallBytes() {
+    return message instanceof Envelope envelope
+        ? envelope.items().stream()
+            .mapToInt(item -> item instanceof BulkChunk chunk ? chunk.bytes().size() : 0)
+            .sum()
+        : 0;
   }
 
   long number() {

@@ -37,7 +37,6 @@ class RestoresBesideLogTest extends StoreSteps {
   private static final int LARGE_BYTES = 400_000;
   private static final Surroundings.Volume AMPLE = new Surroundings.Volume(1L << 40, 1L << 40);
   private static final Surroundings.Volume SHORT = new Surroundings.Volume(450 << 20, 1L << 40);
-  private static final String LOADS = "/system/troupe-cuts";
 
   /** Three replicas of three shards are asked for their counts before the first batch. */
   private static final int HALFWAY = 9 + 20;
@@ -73,7 +72,8 @@ class RestoresBesideLogTest extends StoreSteps {
     long[] loads = {0};
     long[] others = {0};
     world.lose(parcel -> {
-      (parcel.isFor(LOADS) ? loads : others)[0] += parcel.sizeBytes();
+      loads[0] += parcel.bulkCallBytes();
+      others[0] += parcel.sizeBytes() - parcel.bulkCallBytes();
       return false;
     });
 

@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.cut.LoadPiece;
 import io.troupe.sharding.internal.proto.cut.PagePiece;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
+import io.troupe.sharding.internal.proto.cut.ShardLoad;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
@@ -83,6 +84,13 @@ class BackupMessagesTest {
         "changed-ids-level-8.txt",
         Stream.of(
             CutMessage.newBuilder().setChanged(ChangedIds.newBuilder().addPersistenceIds("a-1"))));
+  }
+
+  @Test
+  void a_step_of_a_restore_in_a_bulk_call_has_the_bytes_of_level_8() throws IOException {
+    assertGolden(
+        "shard-load-level-8.txt",
+        Stream.of(ShardLoad.newBuilder().setShard(4).setStep(ReplicaLoad.getDefaultInstance())));
   }
 
   private static void assertGolden(String name, Stream<MessageLite.Builder> messages)

@@ -99,7 +99,7 @@ final class OutgoingSnapshot implements Closeable {
     byte[] chunk = source.readChunk(offset, maxBytes);
     sentToEnd |= !source.has(offset + chunk.length);
     SnapshotFile file = source.file(position, wanted.members());
-    return new InstallSnapshot(wanted.term(), file, offset, Bytes.wrap(chunk), wanted.round());
+    return wanted.message(file, offset, Bytes.wrap(chunk));
   }
 
   @Override
