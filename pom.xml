@@ -46,7 +46,6 @@
     <module>integrations/management</module>
     <module>integrations/cli</module>
     <module>integrations/s3</module>
-    <module>integrations/rocksdb</module>
     <module>integrations/projection</module>
     <module>packaging/scala3</module>
     <module>app</module>
@@ -71,6 +70,7 @@
     <pekko-management.version>1.1.1</pekko-management.version>
     <micrometer.version>1.18.1</micrometer.version>
     <leveldbjni.version>1.8</leveldbjni.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <pcmind-leveldb.version>1.2</pcmind-leveldb.version>
     <!-- Only for tests and benchmarks, with Pekko's own LevelDB plugin. -->
     <iq80-leveldb.version>0.12</iq80-leveldb.version>
@@ -203,6 +203,11 @@
         <groupId>org.fusesource.leveldbjni</groupId>
         <artifactId>leveldbjni-all</artifactId>
         <version>${leveldbjni.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rocksdb</groupId>
+        <artifactId>rocksdbjni</artifactId>
+        <version>${rocksdb.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.pcmind</groupId>
@@ -349,11 +354,6 @@
       <dependency>
         <groupId>io.troupe</groupId>
         <artifactId>troupe-s3</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.troupe</groupId>
-        <artifactId>troupe-rocksdb</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -76,11 +76,6 @@
 
     <dependency>
       <groupId>io.troupe</groupId>
-      <artifactId>troupe-rocksdb</artifactId>
-    </dependency>
-
-    <dependency>
-      <groupId>io.troupe</groupId>
       <artifactId>troupe-projection</artifactId>
     </dependency>
 
@@ -128,7 +123,7 @@
       <version>${sofajraft.version}</version>
       <exclusions>
         <exclusion>
-          <!-- It runs on the later version of troupe-rocksdb, which SofaJRaftGroupTest checks. -->
+          <!-- It runs on the later version of troupe-sharding, which SofaJRaftGroupTest checks. -->
           <groupId>org.rocksdb</groupId>
           <artifactId>rocksdbjni</artifactId>
         </exclusion>

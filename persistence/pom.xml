@@ -16,7 +16,7 @@
 
   <properties>
     <javadoc.internalSources>
-      **/internal/**,**/commit/**,**/database/**,**/snapshot/**,**/store/**,**/upgrade/**,
+      **/internal/**,**/commit/**,**/database/**,**/snapshot/**,**/state/**,**/store/**,**/upgrade/**,
       **/DirectoryAnchor.java,**/DiskGauge.java,**/DiskSpace.java,**/FilePlace.java,
       **/ChunkStream.java,**/Directories.java,**/FileAccess.java,**/FreeNames.java,**/Printable.java,**/ScratchFile.java,**/Varints.java,
       **/Envelopes.java,**/EventParts.java,**/ReferenceCounts.java,**/ObjectCodec.java,**/Pending.java,**/Serialized.java,
@@ -54,6 +54,13 @@
     <dependency>
       <groupId>io.troupe</groupId>
       <artifactId>troupe-leveldb</artifactId>
+    </dependency>
+
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <!-- Only the state of shards needs it, and troupe-sharding brings it. -->
+      <optional>true</optional>
     </dependency>
 
     <dependency>

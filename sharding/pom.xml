@@ -63,6 +63,12 @@
     </dependency>
 
     <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -77,12 +83,6 @@
     <dependency>
       <groupId>io.troupe</groupId>
       <artifactId>troupe-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>io.troupe</groupId>
-      <artifactId>troupe-rocksdb</artifactId>
       <scope>test</scope>
     </dependency>
 
@@ -184,7 +184,6 @@
               <!-- With -Dmaven.test.skip, Maven still resolves it for other modules. -->
               <skip>false</skip>
               <includes>
-                <include>io/troupe/sharding/TestEngine*</include>
                 <include>io/troupe/sharding/internal/shard/machine/*Commands.class</include>
               </includes>
             </configuration>
@@ -200,23 +199,6 @@
       <properties>
         <fixtures.phase>none</fixtures.phase>
       </properties>
-    </profile>
-    <!-- Tests that name no engine run on RocksDB; the processes that they start inherit it. -->
-    <profile>
-      <id>rocksdb</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <environmentVariables>
-                <TROUPE_TEST_ENGINE>rocksdb</TROUPE_TEST_ENGINE>
-              </environmentVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

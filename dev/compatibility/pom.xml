@@ -47,11 +47,6 @@
     </dependency>
     <dependency>
       <groupId>io.troupe</groupId>
-      <artifactId>troupe-rocksdb</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.troupe</groupId>
       <artifactId>troupe-sharding</artifactId>
       <scope>test</scope>
     </dependency>

@@ -47,13 +47,6 @@
       <artifactId>j2html</artifactId>
     </dependency>
 
-    <!-- ArchitectureTest reads its classes, and runs none. -->
-    <dependency>
-      <groupId>io.troupe</groupId>
-      <artifactId>troupe-rocksdb</artifactId>
-      <scope>test</scope>
-    </dependency>
-
     <dependency>
       <groupId>io.troupe</groupId>
       <artifactId>troupe-testing</artifactId>

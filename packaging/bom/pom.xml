@@ -71,11 +71,6 @@
       </dependency>
       <dependency>
         <groupId>io.troupe</groupId>
-        <artifactId>troupe-rocksdb</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.troupe</groupId>
         <artifactId>troupe-projection</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -32,10 +32,6 @@
     </dependency>
     <dependency>
       <groupId>io.troupe</groupId>
-      <artifactId>troupe-rocksdb</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.troupe</groupId>
       <artifactId>troupe-projection</artifactId>
     </dependency>
     <dependency>

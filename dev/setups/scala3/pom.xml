@@ -40,11 +40,6 @@
     </dependency>
     <dependency>
       <groupId>io.troupe</groupId>
-      <artifactId>troupe-rocksdb</artifactId>
-      <version>${troupe.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.troupe</groupId>
       <artifactId>troupe-testkit-scala3</artifactId>
       <version>${troupe.version}</version>
     </dependency>

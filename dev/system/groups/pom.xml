@@ -31,5 +31,12 @@
       <artifactId>troupe-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+
+    <!-- For a state machine on disk. -->
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

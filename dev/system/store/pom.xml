@@ -47,12 +47,6 @@
     </dependency>
 
     <dependency>
-      <groupId>io.troupe</groupId>
-      <artifactId>troupe-rocksdb</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-projection-testkit_${scala.binary.version}</artifactId>
       <scope>test</scope>
@@ -64,24 +58,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- Tests that name no engine run on RocksDB; the processes that they start inherit it. -->
-    <profile>
-      <id>rocksdb</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <environmentVariables>
-                <TROUPE_TEST_ENGINE>rocksdb</TROUPE_TEST_ENGINE>
-              </environmentVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -15,6 +15,6 @@ RUN ["java", "-XX:DumpLoadedClassList=/app/bank.classes", "-cp", "/app/bank-1.ja
 RUN ["java", "-Xshare:dump", "-XX:SharedClassListFile=/app/bank.classes", "-XX:SharedArchiveFile=/app/bank.jsa", "-Xlog:cds=error", "-cp", "/app/bank-1.jar"]
 USER 10001:10001
 
-# No shell in between, so that the JVM gets SIGTERM. Half of the memory is left to LevelDB and the page cache.
+# No shell in between, so that the JVM gets SIGTERM. Half of the memory is left to RocksDB, LevelDB and the page cache.
 # The pod has no CPU limit, so the JVM would otherwise count all cores of the machine.
 ENTRYPOINT ["java", "-XX:MaxRAMPercentage=50", "-XX:+UseG1GC", "-XX:ActiveProcessorCount=4", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:SharedArchiveFile=/app/bank.jsa", "-XX:+VerifySharedSpaces", "-Xlog:cds*=off", "-Xlog:aot*=off", "-cp", "/app/bank-1.jar", "bank.Pod"]

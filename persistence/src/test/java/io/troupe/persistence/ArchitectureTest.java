@@ -61,7 +61,6 @@ class ArchitectureTest {
           "database",
           Set.of(
               "CheckedValue",
-              "Compactor",
               "Cursor",
               "Database",
               "DatabaseFiles",
@@ -75,14 +74,15 @@ class ArchitectureTest {
               "LogScan",
               "LogWriter",
               "Manifest",
+              "MergedTables",
               "Puts",
               "RecentEntries",
               "Scrub",
               "SortedEntries",
               "StateDatabase",
-              "StateEngine",
-              "StateEngines",
               "StateOptions",
+              "StoredEntries",
+              "TableFile",
               "TableRound"),
           "commit",
           Set.of(
@@ -121,7 +121,9 @@ class ArchitectureTest {
           "migration",
           Set.of("Migration"),
           "upgrade",
-          Set.of("JournalFromFormat3"),
+          Set.of("EarlierState", "JournalFromFormat3"),
+          "state",
+          Set.of("StateDirectory"),
           "snapshot",
           Set.of("DurableSnapshotStore"));
 
@@ -136,6 +138,17 @@ class ArchitectureTest {
                     .map(JavaClass::getSimpleName))
             .as(name)
             .containsExactlyInAnyOrderElementsOf(shown));
+  }
+
+  /** The dependency is optional: it comes with troupe-sharding. */
+  @Test
+  void the_journal_does_without_rocksdb() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("io.troupe.persistence.state")
+        .should()
+        .dependOnClassesThat(resideInAnyPackage("org.rocksdb..", "io.troupe.persistence.state"))
+        .check(CLASSES);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.troupe.actors.spi;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.paxos.PaxosInput;
@@ -125,21 +126,21 @@ public interface Surroundings {
     return Optional.empty();
   }
 
-  /** Opens a database for the states of groups, see {@link StateDatabase#open}. */
+  /** Opens a database for the states of groups, see {@link StateDirectory#open}. */
   default StateDatabase openStates(Path directory, StateOptions options) throws IOException {
-    return StateDatabase.open(directory, options);
+    return StateDirectory.open(directory, options);
   }
 
-  /** Reads one group's state from the database's files, see {@link StateDatabase#verify}. */
+  /** Reads one group's state from the database's files, see {@link StateDirectory#verify}. */
   default boolean verifyStates(Path directory, byte[] prefix) throws IOException {
-    return StateDatabase.verify(directory, prefix);
+    return StateDirectory.verify(directory, prefix);
   }
 
-  /** Has the next {@link #openStates} find only some states, see {@link StateDatabase#rebuild}. */
+  /** Has the next {@link #openStates} find only some states, see {@link StateDirectory#rebuild}. */
   default void rebuildStates(
       Path directory, String name, List<byte[]> prefixes, StateOptions options) throws IOException {
 
-    StateDatabase.rebuild(directory, name, prefixes, options);
+    StateDirectory.rebuild(directory, name, prefixes, options);
   }
 
   /** This node has found that a node, maybe itself, runs on an old copy of its data directory. */

@@ -43,9 +43,6 @@ public final class Cursor {
   /** The next entry, if it was looked for already. */
   private Map.@Nullable Entry<byte[], byte[]> peeked;
 
-  /** The key that was returned last; null once anything else was tried, which may have failed. */
-  private byte @Nullable [] passed;
-
   /** Reads from all sources. Where several have a key, the first of them counts. */
   Cursor(List<Source> newestFirst, Database database) {
     this.newestFirst = newestFirst;
@@ -55,24 +52,14 @@ public final class Cursor {
   /** Goes to the first key at or after the given one. */
   public void seek(byte[] key) {
     peeked = null;
-    passed = null;
     database.reading(() -> {
       newestFirst.forEach(source -> source.seek(key));
       return true;
     });
   }
 
-  /** Does what {@link #seek} does, but saves the search if that would lead to the next entry. */
-  void moveTo(byte[] key) {
-    boolean isAhead = passed != null && Arrays.compareUnsigned(passed, key) < 0;
-    if (!isAhead || !hasNext() || Arrays.compareUnsigned(peek().getKey(), key) < 0) {
-      seek(key);
-    }
-  }
-
   public boolean hasNext() {
     if (peeked == null) {
-      passed = null;
       peeked = database.reading(() -> find(Cursor::entry));
     }
     return peeked != null;
@@ -81,7 +68,6 @@ public final class Cursor {
   public Map.Entry<byte[], byte[]> next() {
     Map.Entry<byte[], byte[]> entry = peek();
     peeked = null;
-    passed = entry.getKey();
     return entry;
   }
 

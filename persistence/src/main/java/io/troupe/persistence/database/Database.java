@@ -11,9 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
@@ -35,26 +32,21 @@ public final class Database implements AutoCloseable {
   /** All calls wait while a reopening waits for those that are under way. */
   private static final long REOPEN_WAIT_MILLIS = 20;
 
-  /** The longest that {@link #freeze} waits for a reopening. */
-  private static final long FREEZE_WAIT_MILLIS = 1_000;
-
   private final Path path;
   private final FilePlace place;
   private final Opener opener;
   private final DiskGauge gauge;
   private final LiveManifest manifest;
   private final WritePace pace;
-  private final ReplacedTables replaced;
+
   private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
-  private final Set<Frozen> frozen = ConcurrentHashMap.newKeySet();
+
   private final RecentEntries recent = new RecentEntries();
 
   /** Guarded by {@link #use}; null once it is closed. */
   private @Nullable Leveldb db;
 
   private volatile boolean closed;
-  private volatile CountDownLatch dueReopening = new CountDownLatch(0);
-  private volatile long maxSearchedBytes = Long.MAX_VALUE;
 
   /** Writers share it. Guards {@link #compactions}. */
   private final ReentrantReadWriteLock writing = new ReentrantReadWriteLock();
@@ -80,7 +72,7 @@ public final class Database implements AutoCloseable {
       throw lost;
     }
     this.manifest = new LiveManifest(path);
-    this.replaced = new ReplacedTables(path, manifest);
+
     this.pace = new WritePace(db.writeBufferBytes(), manifest::levels, System::nanoTime);
   }
 
@@ -133,7 +125,7 @@ public final class Database implements AutoCloseable {
   }
 
   private void scan(Cursor cursor, byte[] from, Visitor visitor) {
-    cursor.moveTo(from);
+    cursor.seek(from);
     boolean goesOn = true;
     while (goesOn && cursor.hasNext()) {
       requireOpen();
@@ -195,85 +187,6 @@ public final class Database implements AutoCloseable {
         return body.apply(new Cursor(sources, this));
       }
     });
-  }
-
-  /**
-   * Returns all entries that LevelDB has now. They can be read once, whatever is written meanwhile.
-   */
-  Frozen freeze() {
-    if (frozen.isEmpty()) {
-      awaitDueReopening();
-    }
-    return using(open -> {
-      // LevelDB deletes several write buffers' worth of tables at once in any case.
-      long much = manifest.levels().compactedBytes() + open.writeBufferBytes();
-      Frozen now = new Frozen(reading(open::entries), much);
-      frozen.add(now);
-      return now;
-    });
-  }
-
-  private void awaitDueReopening() {
-    try {
-      var _ = dueReopening.await(FREEZE_WAIT_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /**
-   * Has {@link #freeze} wait while nothing is frozen, until the result is counted down. Otherwise
-   * backups that follow each other would leave no time for {@link #tryReopen}.
-   */
-  CountDownLatch announceReopening() {
-    CountDownLatch due = new CountDownLatch(1);
-    dueReopening = due;
-    return due;
-  }
-
-  /** The entries of one moment. */
-  final class Frozen implements AutoCloseable {
-    private final Leveldb.Entries iterator;
-    private final Cursor entries;
-
-    /** When compactions have written so many bytes in all, this may keep many replaced tables. */
-    private final long muchCompactedBytes;
-
-    private Frozen(Leveldb.Entries iterator, long muchCompactedBytes) {
-      this.muchCompactedBytes = muchCompactedBytes;
-      this.iterator = iterator;
-      this.entries = new Cursor(List.of(new Cursor.Stored(iterator)), Database.this);
-    }
-
-    /** Passes the entries from a key on to the visitor, until it has enough. */
-    void scan(byte[] from, Visitor visitor) {
-      using(open -> {
-        if (!frozen.contains(this)) {
-          throw new IllegalStateException("this snapshot of the database is closed");
-        }
-        Database.this.scan(entries, from, visitor);
-        return true;
-      });
-    }
-
-    @Override
-    public void close() {
-      use.readLock().lock();
-      try {
-        if (frozen.contains(this) && manifest.levels().compactedBytes() > muchCompactedBytes) {
-          replaced.keepOpen();
-        }
-        release();
-      } finally {
-        use.readLock().unlock();
-      }
-    }
-
-    private void release() {
-      if (frozen.remove(this)) {
-        iterator.close();
-      }
-    }
   }
 
   /**
@@ -368,11 +281,6 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Returns about how many bytes LevelDB's due compactions have to write. Reads a file. */
-  public long compactionDebtBytes() {
-    return manifest.levels().debtBytes();
-  }
-
   /**
    * Returns a number such that all earlier logs are in tables. LevelDB deletes a log when its table
    * is synced, but a clean-up job may delete it sooner.
@@ -388,10 +296,6 @@ public final class Database implements AutoCloseable {
     return manifest.tables();
   }
 
-  LiveManifest manifest() {
-    return manifest;
-  }
-
   /** Fails if {@link #close} has begun. */
   public void requireOpen() {
     if (closed) {
@@ -404,8 +308,7 @@ public final class Database implements AutoCloseable {
     closed = true;
     use.writeLock().lock();
     try {
-      frozen.forEach(Frozen::release);
-      replaced.closeAll();
+
       recent.close();
       boolean wasOpen = db != null; // otherwise the files may be another opening's by now
       closeEngine();
@@ -426,17 +329,6 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Returns when no table that LevelDB has deleted is kept open for {@link ReplacedTables}. */
-  void closeReplacedTables() {
-    replaced.closeAll();
-  }
-
-  /** Returns whether anything is frozen now. */
-  boolean hasFrozen() {
-    requireOpen();
-    return !frozen.isEmpty();
-  }
-
   /** Work on the files while no engine has them open. */
   @FunctionalInterface
   interface FileWork {
@@ -447,16 +339,14 @@ public final class Database implements AutoCloseable {
    * Closes the engine and opens it again, while all other calls wait. Nothing is lost, as it reads
    * its own log. If this throws, the database is closed.
    *
-   * @return false, and does nothing, while a scan is under way or anything is frozen
+   * @return false, and does nothing, while a scan is under way
    */
   boolean tryReopen(FileWork between) throws IOException, InterruptedException {
     if (!use.writeLock().tryLock(REOPEN_WAIT_MILLIS, TimeUnit.MILLISECONDS)) {
       return false;
     }
     try {
-      if (hasFrozen()) {
-        return false;
-      }
+      requireOpen();
       closeEngine();
       between.run();
       db = opener.open();
@@ -484,16 +374,9 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Has errors come soon: to name the damaged table in them, only about so many bytes are read. */
-  void searchAtMost(long bytes) {
-    maxSearchedBytes = bytes;
-  }
-
   private String culprit() {
     try {
-      return TableFile.firstDamaged(path, maxSearchedBytes)
-          .map(table -> ": " + table + " is damaged")
-          .orElse("");
+      return TableFile.firstDamaged(path).map(table -> ": " + table + " is damaged").orElse("");
     } catch (IOException | JournalException e) {
       return "";
     }

@@ -16,10 +16,7 @@ public final class DatabaseFiles {
   private final TableRound<Long> tables;
 
   public DatabaseFiles(Path database) {
-    this(database, new LiveManifest(database));
-  }
-
-  DatabaseFiles(Path database, LiveManifest manifest) {
+    LiveManifest manifest = new LiveManifest(database);
     this.database = database;
     this.tables =
         new TableRound<>(

@@ -79,7 +79,7 @@ public final class FoundDatabase {
   }
 
   /** Returns the manifest that a database without logs would be opened with, without a check. */
-  static Manifest manifestOf(Path database) throws IOException {
+  public static Manifest manifestOf(Path database) throws IOException {
     return new FoundDatabase(database, false, number -> true).manifest;
   }
 

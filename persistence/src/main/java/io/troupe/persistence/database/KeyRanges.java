@@ -52,7 +52,7 @@ public final class KeyRanges {
     }
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return sorted.isEmpty();
   }
 

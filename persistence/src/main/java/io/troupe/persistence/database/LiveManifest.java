@@ -3,10 +3,8 @@ package io.troupe.persistence.database;
 import io.troupe.persistence.JournalException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,29 +47,6 @@ final class LiveManifest {
   /** Returns the tables by their keys. */
   synchronized TablesByKey byKey() throws IOException {
     return now().byKey();
-  }
-
-  /** Returns those of some numbers that live tables have. */
-  synchronized List<Long> liveAmong(Set<Long> numbers) throws IOException {
-    return numbers.stream().filter(now()::hasTable).toList();
-  }
-
-  /** Returns the number of tables; as it was last read, if the manifest cannot be read now. */
-  synchronized int tableCount() {
-    try {
-      return now().tableCount();
-    } catch (IOException | JournalException e) { // LevelDB may be writing the file
-      return known == null ? 0 : known.tableCount();
-    }
-  }
-
-  /** Returns the size of the tables that begin between two keys, likewise. */
-  synchronized long bytesBetween(byte[] from, byte[] to) {
-    try {
-      return byKey().bytesBetween(from, to);
-    } catch (IOException | JournalException e) { // LevelDB may be writing the file
-      return known == null ? 0 : known.byKey().bytesBetween(from, to);
-    }
   }
 
   /** Returns the sizes of the levels, or {@link LevelSizes#UNKNOWN}. */

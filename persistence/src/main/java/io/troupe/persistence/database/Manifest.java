@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -168,7 +167,7 @@ public final class Manifest {
     }
 
     /** Returns a key without the eight bytes that LevelDB appends to it. */
-    static byte[] asWritten(ByteBuffer stored) {
+    public static byte[] asWritten(ByteBuffer stored) {
       byte[] key = new byte[stored.remaining() - Long.BYTES];
       stored.get(0, key);
       return key;
@@ -190,10 +189,6 @@ public final class Manifest {
       byKey = all;
     }
     return byKey;
-  }
-
-  int tableCount() {
-    return tables.size();
   }
 
   boolean hasTable(long number) {
@@ -221,13 +216,8 @@ public final class Manifest {
     return numbered(database, "[0-9]*.log");
   }
 
-  /** Returns the name that LevelDB gives to a log. */
-  static Path logFile(Path database, long number) {
-    return database.resolve(String.format(Locale.ROOT, "%06d.log", number));
-  }
-
   /** Returns the file of a table. The Java engine may have given it another ending. */
-  static Path tableFile(Path database, long number) {
+  public static Path tableFile(Path database, long number) {
     Path usual = database.resolve(FoundDatabase.name(number, ".sst"));
     if (usual.toFile().exists()) {
       return usual;

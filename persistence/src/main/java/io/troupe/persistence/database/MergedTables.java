@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * index, the new tables lack entries, and only the old table shows that. So such a table is kept,
  * and the keys in its range count as damaged for good.
  */
-final class MergedTables {
+public final class MergedTables {
   /** LevelDB deletes no file with this ending. */
   private static final String DAMAGED = ".damaged";
 
@@ -42,7 +42,7 @@ final class MergedTables {
   }
 
   /** Returns the damaged tables that a manifest has named and no longer names, by their numbers. */
-  static SortedMap<Long, Manifest.Table> damaged(Path database, Manifest manifest)
+  public static SortedMap<Long, Manifest.Table> damaged(Path database, Manifest manifest)
       throws IOException {
     Map<Long, Path> left = Manifest.tablesIn(database);
     left.keySet().removeIf(manifest::hasTable);
@@ -77,7 +77,7 @@ final class MergedTables {
     Directories.sync(table.resolveSibling("."));
   }
 
-  static JournalException.Damaged damageOf(Path table) {
+  public static JournalException.Damaged damageOf(Path table) {
     return JournalDamage.of(
         table, "has a damaged index, so LevelDB may have lost entries when it merged that table");
   }

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -30,7 +29,6 @@ public final class Scrub {
   private static final int MAX_PASSES = 5;
 
   private static final long REOPEN_PAUSE_NANOS = Duration.ofMillis(200).toNanos();
-  private static final long FROZEN_PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
   private final Database database;
   private final RangeCompaction compaction;
@@ -40,12 +38,8 @@ public final class Scrub {
    * @param cuts the directory with the unfinished ends of files, which is deleted
    */
   public Scrub(Database database, Path cuts) {
-    this(database, new RangeCompaction(database), cuts);
-  }
-
-  Scrub(Database database, RangeCompaction compaction, Path cuts) {
     this.database = database;
-    this.compaction = compaction;
+    this.compaction = new RangeCompaction(database);
     this.cuts = cuts;
   }
 
@@ -74,7 +68,7 @@ public final class Scrub {
   }
 
   /**
-   * Returns when no file has what was deleted before this call. Waits while anything is frozen.
+   * Returns when no file has what was deleted before this call.
    *
    * @param prefixes each is shorter than its keys, none of which goes on with the byte 255
    */
@@ -92,7 +86,7 @@ public final class Scrub {
       } while (hasDeletion(ranges, lastWrite));
       reopen();
     }
-    database.closeReplacedTables();
+
     Directories.sync(database.path());
   }
 
@@ -131,20 +125,12 @@ public final class Scrub {
   }
 
   private void reopen() throws IOException, InterruptedException {
-    CountDownLatch due = database.announceReopening();
-    try {
-      while (!tryReopen()) {
-        LockSupport.parkNanos(database.hasFrozen() ? FROZEN_PAUSE_NANOS : REOPEN_PAUSE_NANOS);
-      }
-    } finally {
-      due.countDown();
+    while (!tryReopen()) {
+      LockSupport.parkNanos(REOPEN_PAUSE_NANOS);
     }
   }
 
   private boolean tryReopen() throws IOException, InterruptedException {
-    if (database.hasFrozen()) {
-      return false;
-    }
     compaction.flush(); // so that there is little log to read while all others wait
     return database.tryReopen(this::removeTraces);
   }

@@ -1,10 +1,9 @@
 package io.troupe.persistence.database;
 
-import io.troupe.persistence.ProgressListener;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,10 +17,13 @@ import java.util.function.BiConsumer;
  * a replicated group. It syncs nothing by itself and has no log. Instead it tells which of its
  * changes would survive a crash.
  *
- * <p>After a crash the database holds all changes up to some moment, and none behind it. With
- * LevelDB that is also so when its newest tables are missing, which is logged as a warning. So the
+ * <p>After a crash the database holds all changes up to some moment, and none behind it. So the
  * user of this class writes into each batch how far its log was applied, and after a start applies
  * what follows.
+ *
+ * <p>Keys whose first byte has the high bit set lie in files of their own, which are not merged
+ * again and again. They suit values of some kilobytes that are written once, in ascending order
+ * under the first four bytes of their keys, and that are found by {@link #seekEach} or by scans.
  *
  * <p>A call throws {@link io.troupe.persistence.JournalException.Damaged} if a file is missing or
  * altered, and {@link io.troupe.persistence.JournalException.Unavailable} or an {@link IOException}
@@ -31,77 +33,6 @@ import java.util.function.BiConsumer;
  * <p>Threads: any. Reads see all writes that have returned.
  */
 public interface StateDatabase extends AutoCloseable {
-  /**
-   * Opens a database in a directory, which is created on first use and locked while it is open.
-   * Every value is stored with a checksum over key and value, which is verified when it is read.
-   * The engine of the options counts only for a new database: files are opened by the engine that
-   * wrote them.
-   *
-   * @throws io.troupe.persistence.DataDirectoryException if the directory is not ours to use
-   * @throws io.troupe.persistence.JournalException.Damaged if a file is missing or altered
-   */
-  static StateDatabase open(Path path, StateOptions options) throws IOException {
-    return StateDirectory.open(path, options);
-  }
-
-  /** Opens a database on LevelDB. */
-  static StateDatabase open(Path path, boolean useNative, int writeBufferBytes) throws IOException {
-    return open(path, StateOptions.leveldb(useNative, writeBufferBytes));
-  }
-
-  /**
-   * Reads all entries under a prefix from the files of a database, which may be open, or too
-   * damaged to be opened. Damage under other prefixes does not count, unless it shares a block of a
-   * table with this prefix. A missing table counts for all keys between its first and its last, and
-   * a damaged list of tables for all keys. With RocksDB, a table that cannot be opened may count
-   * for all keys, too. Changes nothing.
-   *
-   * @return false if the entries are whole, but their files are sound only after a {@link #rebuild}
-   * @throws io.troupe.persistence.JournalException.Damaged if an entry may be missing or altered
-   * @throws IOException if the files cannot be read now, which says nothing about their content
-   */
-  static boolean verify(Path path, byte[] prefix) throws IOException {
-    return StateDirectory.verify(path, prefix);
-  }
-
-  /**
-   * Replaces a closed database by one that has only the entries under some prefixes, and moves its
-   * files into a subdirectory. If this fails, or after a crash, the next {@link #open} finds either
-   * the old database or the whole new one.
-   *
-   * @param name of the subdirectory, which must not exist
-   * @throws io.troupe.persistence.JournalException.Damaged if a prefix fails {@link #verify}
-   */
-  static void rebuild(Path path, String name, List<byte[]> prefixes, StateOptions options)
-      throws IOException {
-    StateDirectory.rebuild(path, name, prefixes, options);
-  }
-
-  /** Rebuilds a database on LevelDB. */
-  static void rebuild(
-      Path path, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
-      throws IOException {
-    rebuild(path, name, prefixes, StateOptions.leveldb(useNative, writeBufferBytes));
-  }
-
-  /** Returns the name of the engine that has written the files; LevelDB if there are none. */
-  static String engineOf(Path path) throws IOException {
-    return StateDirectory.engineOf(path);
-  }
-
-  /**
-   * Copies a closed database into the engine of the options, unless it has that engine. The old
-   * files are deleted after the new ones were read back. If this fails, or after a crash, the next
-   * {@link #open} finds all entries in one of the two engines, and deletes the other's files.
-   *
-   * @param progress called for each entry and between all steps; it may throw to stop the change
-   * @throws io.troupe.persistence.JournalException.Damaged if an entry may be missing or altered
-   */
-  static void changeEngine(Path path, StateOptions options, ProgressListener progress)
-      throws IOException {
-    StateDirectory.changeEngine(path, options, progress);
-  }
-
   /** Changes that are made together or not at all. Not thread-safe. */
   final class Changes {
     /** About how many bytes an entry takes beyond its key and value. */
@@ -152,12 +83,19 @@ public interface StateDatabase extends AutoCloseable {
     boolean visit(byte[] key, ByteBuffer value);
   }
 
+  /** Takes the entries that a series of seeks finds. */
+  @FunctionalInterface
+  interface Seeker {
+    /** Returns the next key to seek, which must be behind this one; empty to end the series. */
+    Optional<byte[]> visit(byte[] key, ByteBuffer value);
+  }
+
   /** Makes the changes. They can be read when this returns, and survive a crash later. */
   void write(Changes changes);
 
   /**
-   * Replaces all entries of a range, in the cheapest way that the engine has. Nobody else may write
-   * to the range meanwhile. A replacement may wait for that of another range to end.
+   * Replaces all entries of a range, by writing finished tables. Nobody else may write to the range
+   * meanwhile.
    *
    * <p>This is not atomic: readers, a failure or a crash may meet old and new entries, and gaps.
    * But a crash leaves nothing of it without all earlier changes, and no later change without all
@@ -169,19 +107,9 @@ public interface StateDatabase extends AutoCloseable {
    * @throws IllegalArgumentException if a key is out of order, or outside the range
    * @throws IOException also if the entries throw it
    */
-  default void replace(byte[] from, byte[] to, SortedEntries entries) throws IOException {
-    RangeReplacement.run(this, from, to, entries);
-  }
+  void replace(byte[] from, byte[] to, SortedEntries entries) throws IOException;
 
-  /**
-   * Returns how long a writer should pause before its next write, two seconds at most. If writers
-   * do not pause, the database stops them all for a long time when its compactions are far behind.
-   */
-  default Duration writePause() {
-    return Duration.ZERO;
-  }
-
-  /** Returns about how many bytes the due compactions have to write. This may read a file. */
+  /** Returns about how many bytes the due compactions have to write. */
   default long compactionDebtBytes() {
     return 0;
   }
@@ -214,7 +142,7 @@ public interface StateDatabase extends AutoCloseable {
 
   /**
    * Returns about how many bytes of files hold the entries between two keys, deleted ones included;
-   * 0 if that is not known. This may read a file.
+   * 0 if that is not known.
    */
   default long approximateBytes(byte[] from, byte[] to) {
     return 0;
@@ -250,18 +178,37 @@ public interface StateDatabase extends AutoCloseable {
   }
 
   /**
-   * Returns all entries as they are now. Close it: it holds up the deletion of old files. If a
-   * {@link #scrub} has waited for the last one to be closed, this gives it up to a second to end.
+   * Passes on the first entry at or after a key, and then that of each key that the seeker returns.
+   * Ends if there is no such entry. Costs less than a scan for each key.
    */
+  default void seekEach(byte[] first, Seeker seeker) {
+    seekByScans(this::scan, first, seeker);
+  }
+
+  private static void seekByScans(BiConsumer<byte[], Visitor> scan, byte[] first, Seeker seeker) {
+    ArrayDeque<byte[]> next = new ArrayDeque<>(List.of(first));
+    while (!next.isEmpty()) {
+      scan.accept(
+          next.remove(),
+          (key, value) -> {
+            seeker.visit(key, value).ifPresent(next::add);
+            return false;
+          });
+    }
+  }
+
+  /** Returns all entries as they are now. Close it: it keeps the space of deleted entries. */
   Frozen freeze();
 
-  /**
-   * All entries of one moment, for one reader. A scan costs much less if it begins with the entry
-   * after the last one that was visited.
-   */
+  /** All entries of one moment, for one reader. */
   interface Frozen extends AutoCloseable {
     /** Passes the entries from a key on to the visitor, until it has enough. */
     void scan(byte[] from, Visitor visitor);
+
+    /** See {@link StateDatabase#seekEach}. */
+    default void seekEach(byte[] first, Seeker seeker) {
+      seekByScans(this::scan, first, seeker);
+    }
 
     @Override
     void close();
@@ -287,10 +234,7 @@ public interface StateDatabase extends AutoCloseable {
     return Optional.empty();
   }
 
-  /**
-   * Returns a mark for {@link #isDurable}, which stands for all changes made before this call. This
-   * may read a directory.
-   */
+  /** Returns a mark for {@link #isDurable}, which stands for all changes made before this call. */
   long mark() throws IOException;
 
   /**
@@ -298,6 +242,13 @@ public interface StateDatabase extends AutoCloseable {
    * the first question and after the due compactions, if this is asked again and again.
    */
   boolean isDurable(long mark) throws IOException;
+
+  /**
+   * Has the changes before a mark become durable as soon as the disk allows, if {@link #isDurable}
+   * is asked again and again. Returns at once. Each call may cost a small table, so use it only
+   * while somebody waits.
+   */
+  default void hurry(long mark) {}
 
   @Override
   void close();

@@ -26,18 +26,18 @@ import java.util.zip.CRC32C;
  * <p>The format: a table has blocks, each followed by its compression type (1) and checksum (4).
  * The last 48 bytes point to the index block, whose values point to the data blocks.
  */
-final class TableFile {
+public final class TableFile {
   private static final long MAGIC = 0xdb4775248b80fb57L;
   private static final int FOOTER_BYTES = 48;
   private static final int BLOCK_TRAILER_BYTES = 5;
   private static final byte UNCOMPRESSED = 0;
-  static final byte DELETION = 0;
+  public static final byte DELETION = 0;
   private static final int PIECE_BYTES = 64 << 10;
 
   private final FileChannel channel;
   private final long end;
 
-  TableFile(FileChannel channel, long end) {
+  public TableFile(FileChannel channel, long end) {
     this.channel = channel;
     this.end = end;
   }
@@ -80,18 +80,12 @@ final class TableFile {
   /**
    * Returns the first damaged table of a database. Tables that are not in use do not count, since a
    * stop in the middle of a compaction leaves unfinished ones.
-   *
-   * @param maxBytes the search ends after so many
    */
-  static Optional<Path> firstDamaged(Path database, long maxBytes) throws IOException {
+  static Optional<Path> firstDamaged(Path database) throws IOException {
     Map<Long, Path> tables = Manifest.tablesIn(database);
     tables.keySet().retainAll(Manifest.read(Manifest.fileOf(database)).tables().keySet());
-    long bytes = 0;
     for (Path table : tables.values()) {
-      bytes += table.toFile().length();
-      if (bytes > maxBytes) {
-        break;
-      }
+
       // One that vanishes meanwhile was not damaged.
       if (Files.exists(table) && !isIntact(table)) {
         return Optional.of(table);
@@ -146,14 +140,14 @@ final class TableFile {
 
   /** An entry of a block. Its key ends with the entry's type (1) and number (7). */
   @SuppressWarnings("ArrayRecordComponent") // never compared
-  record Entry(byte[] key, ByteBuffer value) {}
+  public record Entry(byte[] key, ByteBuffer value) {}
 
   /**
    * Returns the entries of a block, in which a key shares its beginning with the one before.
    *
    * @throws IllegalArgumentException if the block is altered or compressed
    */
-  static List<Entry> entries(ByteBuffer block) {
+  public static List<Entry> entries(ByteBuffer block) {
     if (!isIntact(block) || isCompressed(block)) {
       throw new IllegalArgumentException("a block is damaged or compressed");
     }
@@ -202,7 +196,7 @@ final class TableFile {
    *
    * @throws IllegalArgumentException if it is altered, or no table ends here
    */
-  ByteBuffer index() throws IOException {
+  public ByteBuffer index() throws IOException {
     ByteBuffer footer = footer();
     ByteBuffer metaIndex = readBlock(footer);
     ByteBuffer index = readBlock(footer);
@@ -219,7 +213,7 @@ final class TableFile {
    * @param lastKey of the table, which ends the last block
    * @throws IllegalArgumentException if a block is altered or missing, too
    */
-  List<Entry> indexFromBlocks(ByteBuffer lastKey) throws IOException {
+  public List<Entry> indexFromBlocks(ByteBuffer lastKey) throws IOException {
     ByteBuffer bytes = read(0, end);
     List<Entry> index = new ArrayList<>();
     CRC32C crc = new CRC32C();
@@ -247,7 +241,7 @@ final class TableFile {
   }
 
   /** Reads the block whose place and length come next. */
-  ByteBuffer readBlock(ByteBuffer handle) throws IOException {
+  public ByteBuffer readBlock(ByteBuffer handle) throws IOException {
     return read(Varints.get(handle), Varints.get(handle) + BLOCK_TRAILER_BYTES);
   }
 

@@ -19,12 +19,7 @@ final class TableTree {
           .thenComparing(Table::last, Arrays::compareUnsigned)
           .thenComparingLong(Table::number);
 
-  /** Has the size of all tables in and below it. */
-  private record Node(Table table, @Nullable Node left, @Nullable Node right, long bytes) {
-    Node(Table table, @Nullable Node left, @Nullable Node right) {
-      this(table, left, right, table.bytes() + bytesOf(left) + bytesOf(right));
-    }
-
+  private record Node(Table table, @Nullable Node left, @Nullable Node right) {
     long rank() {
       long mixed = table.number() * 0x9E3779B97F4A7C15L;
       return (mixed ^ (mixed >>> 32)) * 0xD6E8FEB86659FD93L;
@@ -53,20 +48,6 @@ final class TableTree {
   /** Visits the tables that do not end before a key, in order, while the visitor returns true. */
   void visitFrom(byte[] key, Predicate<Table> visitor) {
     var _ = visit(root, key, visitor);
-  }
-
-  /** Returns the size of the tables whose first keys pass a test that only the least keys pass. */
-  long bytesWhile(Predicate<byte[]> passes) {
-    long bytes = 0;
-    for (Node node = root; node != null; ) {
-      if (passes.test(node.table.first())) {
-        bytes += node.bytes - bytesOf(node.right);
-        node = node.right;
-      } else {
-        node = node.left;
-      }
-    }
-    return bytes;
   }
 
   private static boolean visit(@Nullable Node node, byte[] key, Predicate<Table> visitor) {
@@ -103,9 +84,5 @@ final class TableTree {
     return left.rank() > right.rank()
         ? new Node(left.table, left.left, join(left.right, right))
         : new Node(right.table, join(left, right.left), right.right);
-  }
-
-  private static long bytesOf(@Nullable Node node) {
-    return node == null ? 0 : node.bytes;
   }
 }

@@ -47,16 +47,6 @@ final class TablesByKey {
     return new TablesByKey(next);
   }
 
-  /** Returns the size of the tables that begin between two keys, both included. */
-  long bytesBetween(byte[] from, byte[] to) {
-    long bytes = 0;
-    for (TableTree run : runs.values()) {
-      bytes += run.bytesWhile(first -> Arrays.compareUnsigned(first, to) <= 0);
-      bytes -= run.bytesWhile(first -> Arrays.compareUnsigned(first, from) < 0);
-    }
-    return Math.max(0, bytes);
-  }
-
   /** Visits the tables that LevelDB may read to get a key. */
   void forEachWith(byte[] key, Consumer<Table> visitor) {
     for (TableTree run : runs.values()) {

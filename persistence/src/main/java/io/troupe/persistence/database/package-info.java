@@ -7,8 +7,9 @@
  * written here, too, since the journal's own log has it. What that log has and LevelDB does not is
  * found by {@link io.troupe.persistence.database.RecentEntries}.
  *
- * <p>Start with {@link io.troupe.persistence.database.StateDatabase}, which is what other modules
- * use. Nothing here knows of events.
+ * <p>The journal uses all that. Other modules use {@link
+ * io.troupe.persistence.database.StateDatabase}, which the package {@code state} implements.
+ * Nothing here knows of events.
  */
 @InternalApi
 @NullMarked

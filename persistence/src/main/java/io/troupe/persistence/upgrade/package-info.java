@@ -1,6 +1,7 @@
 /**
- * Brings journals of earlier releases to today's format when they are opened. No other package
- * knows an earlier format. Start with {@link io.troupe.persistence.upgrade.JournalFromFormat3}.
+ * Reads the journals and the state databases of earlier releases. No other package knows an earlier
+ * format. Start with {@link io.troupe.persistence.upgrade.JournalFromFormat3} or {@link
+ * io.troupe.persistence.upgrade.EarlierState}.
  */
 @InternalApi
 @NullMarked

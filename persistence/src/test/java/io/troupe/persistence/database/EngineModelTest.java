@@ -1,5 +1,8 @@
 package io.troupe.persistence.database;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,5 +54,14 @@ class EngineModelTest {
       }
       System.out.printf("%s: %,d operations%n", engine, done + OPERATIONS_PER_DATABASE);
     }
+  }
+
+  @Test
+  void an_unknown_engine_in_the_environment_is_refused() {
+    assertThat(Engine.isJavaDemanded("java")).isTrue();
+    assertThat(Engine.isJavaDemanded("native")).isFalse();
+    assertThatThrownBy(() -> Engine.isJavaDemanded("jaba"))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("TROUPE_LEVELDB is \"jaba\": set it to java or native");
   }
 }

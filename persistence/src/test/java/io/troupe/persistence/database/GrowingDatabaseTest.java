@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,8 +42,6 @@ class GrowingDatabaseTest {
 
         Map<Long, Manifest.Table> tables = Manifest.read(Manifest.fileOf(directory)).tables();
         assertThat(live.tables()).isNotEmpty().isEqualTo(tables);
-        assertThat(live.byKey().bytesBetween(new byte[0], new byte[] {-1}))
-            .isEqualTo(tables.values().stream().mapToLong(Manifest.Table::bytes).sum());
         assertThat(live.levels().bytes().stream().mapToLong(bytes -> bytes).sum())
             .isEqualTo(tables.values().stream().mapToLong(Manifest.Table::bytes).sum());
       }
@@ -54,52 +50,14 @@ class GrowingDatabaseTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_mark_between_two_slow_listings_is_not_taken_for_one_of_the_earlier_log(boolean useNative)
+  void a_log_that_another_program_has_deleted_is_still_needed(boolean useNative)
       throws IOException {
-    AtomicLong clock = new AtomicLong();
     try (Database database = create(useNative)) {
-      DurableMarks marks = new DurableMarks(database, () -> clock.addAndGet(2_000_000));
       write(database, 1);
-      long first = marks.mark();
-      database.makeTable();
-      write(database, 2);
-      long second = marks.mark();
+      long log = Manifest.logsIn(directory).lastKey();
+      Files.delete(Manifest.logsIn(directory).get(log));
 
-      awaitDurable(marks, first, clock);
-      assertThat(marks.isDurable(second)).isFalse();
-      database.makeTable();
-      awaitDurable(marks, second, clock);
-    }
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void a_log_that_another_program_has_deleted_makes_nothing_durable(boolean useNative)
-      throws IOException {
-    AtomicLong clock = new AtomicLong();
-    try (Database database = create(useNative)) {
-      DurableMarks marks = new DurableMarks(database, clock::get);
-      write(database, 1);
-      long mark = marks.mark();
-      long log = Manifest.logsIn(database.path()).lastKey();
-      Files.delete(Manifest.logFile(database.path(), log));
-      // LevelDB begins the next log before it writes the table.
-      Path next = Files.createFile(Manifest.logFile(database.path(), log + 1));
-
-      assertThat(marks.isDurable(mark)).isFalse();
-
-      Files.delete(next);
-      new RangeCompaction(database).flush();
-      awaitDurable(marks, mark, clock);
-    }
-  }
-
-  /** An engine may delete its log just after it has made the table. No time passes meanwhile. */
-  private static void awaitDurable(DurableMarks marks, long mark, AtomicLong clock)
-      throws IOException {
-    long began = System.nanoTime();
-    for (long now = clock.get(); !marks.isDurable(mark); clock.set(now)) {
-      assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofMinutes(1));
+      assertThat(database.oldestNeededLog(log + 1)).isEqualTo(log);
     }
   }
 

@@ -14,7 +14,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Does random operations on a new database and on a sorted map, and compares every read.
@@ -37,8 +36,7 @@ final class ModelRun implements AutoCloseable {
 
   private Database database;
   private CompletableFuture<?> compaction = CompletableFuture.completedFuture(true);
-  private Database.@Nullable Frozen frozen;
-  private Map<Integer, Integer> frozenModel = Map.of();
+
   private int position;
   private int drift = -3;
   private int wobble = 3;
@@ -90,7 +88,7 @@ final class ModelRun implements AutoCloseable {
     } else if (choice < 9_990) {
       beginCompaction();
     } else if (choice < 9_997) {
-      compareFrozenAndFreeze();
+      compareAll();
     } else {
       reopen();
     }
@@ -165,25 +163,9 @@ final class ModelRun implements AutoCloseable {
     compaction = CompletableFuture.runAsync(() -> open.compact(key(from), key(to)));
   }
 
-  private void compareFrozenAndFreeze() {
-    compareFrozen();
-    frozen = database.freeze();
-    frozenModel = new TreeMap<>(model);
-  }
-
-  private void compareFrozen() {
-    if (frozen != null) {
-      List<Map.Entry<Integer, Integer>> found = new ArrayList<>();
-      frozen.scan(new byte[0], (key, value) -> found.add(entry(key, value)));
-      frozen.close();
-      frozen = null;
-      compare(found, List.copyOf(frozenModel.entrySet()));
-    }
-  }
-
   /** An opening keeps only what is in tables, so the write buffer is flushed first. */
   private void reopen() throws IOException {
-    compareFrozen();
+
     compaction.join();
     database.makeTable();
     database.close();

@@ -1,22 +1,31 @@
 package io.troupe.persistence.database;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.FileTexts;
 import io.troupe.persistence.commit.GroupCommit;
 import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.commit.StoreDirectory;
-import java.util.List;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import scala.jdk.javaapi.FutureConverters;
 
-/** The contract on LevelDB, and what holds for LevelDB alone. */
-class ScrubTest extends ScrubContract {
-  static List<TestedEngine> engines() {
-    return List.of(TestedEngine.NATIVE, TestedEngine.JAVA);
+/** Deleted entries leave all files of a journal. */
+@Timeout(120)
+class ScrubTest {
+  private static final int ROUNDS = Integer.getInteger("tests.rounds", 2);
+
+  @TempDir Path directory;
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(UTF_8);
   }
 
   /** The secrets lie in tables, in files of the log, and in files that wait to be written over. */
@@ -58,7 +67,7 @@ class ScrubTest extends ScrubContract {
           }
           scrub.join();
 
-          assertThat(filesWith("SECRET", directory)).isEmpty();
+          assertThat(FileTexts.filesWith("SECRET", directory)).isEmpty();
         }
       } finally {
         commits.close();

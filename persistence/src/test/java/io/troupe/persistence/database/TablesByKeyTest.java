@@ -49,8 +49,9 @@ class TablesByKeyTest {
 
     fewer.forEachWith(key(150), this::note);
     assertThat(found).containsExactly("third");
-    assertThat(fewer.bytesBetween(key(10), key(150))).isEqualTo(2);
-    assertThat(tables.bytesBetween(key(10), key(150))).isEqualTo(4);
+    found.clear();
+    tables.forEachWith(key(150), this::note);
+    assertThat(found).containsExactly("wide", "second", "third");
   }
 
   private void note(TablesByKey.Table table) {

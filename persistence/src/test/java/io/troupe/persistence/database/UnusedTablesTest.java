@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,14 +23,12 @@ class UnusedTablesTest {
 
   @BeforeEach
   void close_a_database_and_add_a_table() throws IOException {
-    try (StateDatabase database =
-        StateDatabase.open(directory, StateOptions.leveldb(true, 1 << 20))) {
+    files = directory.resolve("db");
+    try (Database database = FoundDatabase.create(files, DatabaseOptions.of(true, 1 << 20))) {
       for (int key = 0; key < 40; key++) {
-        database.write(
-            new StateDatabase.Changes().put(new byte[] {(byte) key}, new byte[64 << 10]));
+        database.write(List.of(new Puts().put(new byte[] {(byte) key}, new byte[64 << 10])));
       }
     }
-    files = directory.resolve("db");
     place = FilePlace.of(files);
     live = Manifest.tablesIn(files);
     live.keySet().retainAll(Manifest.read(Manifest.fileOf(files)).tables().keySet());

@@ -26,7 +26,6 @@ public final class TroupeClasses {
                       "testkit",
                       "management",
                       "projection",
-                      "rocksdb",
                       "s3",
                       "app")
                   .map(module -> "io.troupe." + module)

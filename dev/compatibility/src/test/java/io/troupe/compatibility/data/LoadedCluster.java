@@ -3,6 +3,7 @@ package io.troupe.compatibility.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.compatibility.data.Scenario.Engine;
+import io.troupe.persistence.Directories;
 import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -55,7 +57,11 @@ final class LoadedCluster implements AutoCloseable {
   }
 
   void startAll(Build build, int level) {
-    NODES.forEach(node -> start(node, build));
+    startEach(_ -> build, level);
+  }
+
+  void startEach(IntFunction<Build> builds, int level) {
+    NODES.forEach(node -> start(node, builds.apply(node)));
     awaitRequests("all nodes are started");
     awaitLevel(level);
   }
@@ -64,6 +70,15 @@ final class LoadedCluster implements AutoCloseable {
     stop(node);
     start(node, build);
     awaitRequests(step);
+  }
+
+  /** Takes the manual's steps. The release refuses the converted state, so the others fill it. */
+  void rollBack(int node, Build released) throws IOException {
+    stop(node);
+    assertThat(startRefused(node, released)).contains("found state-format=4");
+    Directories.deleteAll(directory.resolve("node-" + node + "/shards"));
+    start(node, released);
+    awaitRequests("node " + node + " is rolled back");
   }
 
   void stop(int node) {

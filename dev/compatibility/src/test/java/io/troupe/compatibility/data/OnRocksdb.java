@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * tables, and the later table deletes and replaces entries of the first.
  */
 final class OnRocksdb {
+  /** For the releases, which had a choice. */
   private static final String SETTINGS = "troupe.sharding.state.engine = rocksdb";
 
   private OnRocksdb() {}

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -67,7 +67,7 @@ class RollingUpgradeTest {
     Build released = Build.of(Release.LATEST).withOptions(ofServer);
     Build withoutSteps = Build.todayWithoutArchive().withOptions(ofServer);
     Build today = withoutSteps.withOptions("-Dtroupe.private-network=on");
-    cluster.startAll(released, RELEASED);
+    cluster.startEach(node -> node == 2 ? released.withOptions(on("rocksdb")) : released, RELEASED);
 
     cluster.stop(1);
     Map<Path, Integer> files = filesOfFirstNode();
@@ -75,7 +75,7 @@ class RollingUpgradeTest {
     assertThat(filesOfFirstNode()).isEqualTo(files);
     cluster.start(1, today);
     cluster.awaitRequests("node 1 is upgraded");
-    cluster.restart(1, released, "node 1 is rolled back");
+    cluster.rollBack(1, released);
     upgradeAll(today);
     assertLateRollbackIsRefused(released);
 
@@ -147,25 +147,30 @@ class RollingUpgradeTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @CsvSource({"NATIVE, leveldb", "JAVA, leveldb", "NATIVE, rocksdb"})
   @Tag("soak")
-  void no_request_fails_and_the_way_back_is_open_until_the_level_rises(Engine engine)
-      throws Exception {
+  void no_request_fails_and_the_way_back_is_open_until_the_level_rises(
+      Engine engine, String ofState) throws Exception {
     prepare(ENTITIES, Load.FULL, engine, engine, engine);
-    Build released = Build.of(Release.LATEST);
+    Build released = Build.of(Release.LATEST).withOptions(on(ofState));
     Build today = Build.today();
     Build held = today.withOptions(heldAt(RELEASED));
     cluster.startAll(released, RELEASED);
 
     NODES.forEach(node -> cluster.restart(node, held, "node " + node + " is upgraded and held"));
     assertThat(cluster.isAt(RELEASED)).as("held by max-level").isTrue();
-    cluster.restart(3, released, "node 3 is rolled back");
+    cluster.rollBack(3, released);
     upgradeAll(today);
     assertLateRollbackIsRefused(released);
     cluster.start(1, today);
     cluster.awaitRequests("a late rollback is refused");
 
     cluster.assertNothingFailedOrIsLost();
+  }
+
+  /** Returns the option by which the release chooses the engine of its state. */
+  private static String on(String engine) {
+    return "-Dtroupe.sharding.state.engine=" + engine;
   }
 
   private static String heldAt(int level) {

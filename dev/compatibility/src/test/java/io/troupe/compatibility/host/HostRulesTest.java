@@ -34,7 +34,6 @@ class HostRulesTest {
           "sharding",
           "integrations/management",
           "integrations/projection",
-          "integrations/rocksdb",
           "integrations/s3");
   private static final JavaClasses TROUPE =
       TroupeClasses.inFiles(file ->

@@ -3,8 +3,8 @@ package io.troupe.compatibility.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.persistence.database.StateDatabase;
-import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.database.DatabaseOptions;
+import io.troupe.persistence.database.FoundDatabase;
 import io.troupe.sharding.ReplicatedSharding;
 import java.io.File;
 import java.io.IOException;
@@ -61,9 +61,7 @@ class OtherJvmTest {
   void data_that_is_written_under_one_locale_opens_under_another(boolean isNative)
       throws Exception {
     String turkishWithArabicDigits = "-Duser.language=tr -Duser.extensions=u-nu-arab";
-    String engine =
-        " -Dtroupe.sharding.state.native=%s -Dtroupe.persistence.leveldb.journal.native=%<s"
-            .formatted(isNative);
+    String engine = " -Dtroupe.persistence.leveldb.journal.native=" + isNative;
 
     run(1, (turkishWithArabicDigits + " -Dfile.encoding=US-ASCII" + engine).split(" "));
 
@@ -101,8 +99,8 @@ class OtherJvmTest {
     private Crash() {}
 
     public static void main(String[] arguments) throws IOException {
-      StateOptions options = StateOptions.leveldb(/* useNative= */ true, 1 << 20);
-      StateDatabase.open(Path.of("state").toAbsolutePath(), options).close();
+      FoundDatabase.create(Path.of("db").toAbsolutePath(), DatabaseOptions.of(true, 1 << 20))
+          .close();
       Runtime.getRuntime().halt(0);
     }
   }

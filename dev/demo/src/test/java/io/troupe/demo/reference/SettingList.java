@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,10 +112,10 @@ final class SettingList {
     }
   }
 
-  /** Returns the keys that are no wiring, in the order of their file. */
+  /** Returns the keys that are no wiring and have a value, in the order of their file. */
   private static List<String> keysOf(ConfigObject section) {
     return section.keySet().stream()
-        .filter(key -> !isWiring(key))
+        .filter(key -> !isWiring(key) && section.get(key).valueType() != ConfigValueType.NULL)
         .sorted()
         .sorted(Comparator.comparingInt(key -> section.get(key).origin().lineNumber()))
         .toList();

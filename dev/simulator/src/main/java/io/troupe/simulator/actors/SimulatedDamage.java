@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A model of the damage in one database of {@link SimulatedStates}, as LevelDB shows it. */
+/** A model of the damage in one database of {@link SimulatedStates}, as RocksDB shows it. */
 final class SimulatedDamage {
   /** The effect of altered bytes, beyond failing the reads of some keys. */
   enum Effect {
@@ -45,7 +45,7 @@ final class SimulatedDamage {
 
   /** Returns the shard of a key or a prefix. */
   static int shardOf(byte[] key) {
-    return ByteBuffer.wrap(key).getInt();
+    return ByteBuffer.wrap(key).getInt() & Integer.MAX_VALUE;
   }
 
   /** These keys cannot be read until the database is replaced. */
@@ -57,7 +57,7 @@ final class SimulatedDamage {
     }
   }
 
-  /** Until {@link #endMisreads}, LevelDB takes read errors in a shard's sound files for damage. */
+  /** Until {@link #endMisreads}, RocksDB takes read errors in a shard's sound files for damage. */
   void misread(int shard) {
     misread.add(shard);
   }
@@ -122,7 +122,7 @@ final class SimulatedDamage {
     }
   }
 
-  /** The files of a shard are read without LevelDB. */
+  /** The files of a shard are read beside the open database. */
   void verify(int shard) throws IOException {
     if (misread.contains(shard)) {
       throw new IOException("the simulated disk does not give the bytes");

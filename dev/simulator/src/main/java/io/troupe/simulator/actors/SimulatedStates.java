@@ -3,6 +3,7 @@ package io.troupe.simulator.actors;
 import static io.troupe.simulator.actors.SimulatedDamage.shardOf;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.SortedEntries;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateDatabase.Visitor;
@@ -47,13 +48,13 @@ final class SimulatedStates {
 
   private long youngBytes;
   private long written;
+  private long hurriedMark;
   private long awaitedMark;
   private long awaitedFromNanos;
   private boolean isFlushing;
   private int life;
   private boolean failsWrites;
   private boolean failsReads;
-  private Duration writePause = Duration.ZERO;
 
   private Consumer<StoreCase> onCase = what -> {};
   private IntConsumer onLoss = shard -> {};
@@ -72,11 +73,6 @@ final class SimulatedStates {
   /** Returns all entries as they are now: a read-only view. */
   NavigableMap<byte[], byte[]> entries() {
     return Collections.unmodifiableNavigableMap(current);
-  }
-
-  /** Has the database ask for this pause after each write. A second at most, or machines block. */
-  void askForPause(Duration pause) {
-    writePause = pause;
   }
 
   private void write(Changes changes) {
@@ -107,9 +103,11 @@ final class SimulatedStates {
     return written - young.size() >= mark;
   }
 
-  /** As LevelDB does, makes few changes durable for a replica that keeps asking for them. */
+  /** As RocksDB does, makes few changes durable for a replica that keeps asking for them. */
   private void await(long mark) {
-    if (isDurable(awaitedMark)) {
+    if (!isFlushing && !isDurable(hurriedMark)) {
+      flush();
+    } else if (isDurable(awaitedMark)) {
       awaitedMark = mark;
       awaitedFromNanos = time.nowNanos();
     } else if (!isFlushing && time.nowNanos() - awaitedFromNanos >= WAIT_FOR_MORE_NANOS) {
@@ -236,7 +234,7 @@ final class SimulatedStates {
     return ByteBuffer.allocate(Integer.BYTES + 1).putInt(shard).put((byte) 'a').array();
   }
 
-  /** See {@link StateDatabase#verify}. */
+  /** See {@code StateDirectory.verify}. */
   void verify(byte[] prefix) throws IOException {
     if (failsReads) {
       throw new IOException("the simulated disk fails");
@@ -273,7 +271,7 @@ final class SimulatedStates {
   private final class Opened implements StateDatabase {
     private final int openedIn = life;
 
-    /** After one failed write LevelDB takes no other, until it is opened again. */
+    /** After one failed write RocksDB takes no other, until it is opened again. */
     private boolean hasFailed;
 
     @Override
@@ -286,9 +284,35 @@ final class SimulatedStates {
       }
     }
 
+    /** A crash may leave any first part of these writes. */
     @Override
-    public Duration writePause() {
-      return writePause;
+    public void replace(byte[] from, byte[] to, SortedEntries entries) throws IOException {
+      Changes deletions = new Changes();
+      scan(
+          from,
+          (key, _) -> {
+            boolean isWithin = Arrays.compareUnsigned(key, to) < 0;
+            if (isWithin) {
+              deletions.delete(key);
+            }
+            return isWithin;
+          });
+      writeIfAny(deletions);
+      Changes fresh = new Changes();
+      entries.within(from, to).forEach(fresh::put);
+      writeIfAny(fresh);
+    }
+
+    private void writeIfAny(Changes changes) {
+      if (changes.bytes() > 0) {
+        write(changes);
+      }
+    }
+
+    @Override
+    public void hurry(long mark) {
+      hurriedMark = Math.max(hurriedMark, mark);
+      await(mark);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -20,6 +21,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * number; the query is a number, answered by the string, or "size".
  */
 final class DiskLedger implements DiskStateMachine<String, String, String> {
+  /** After a command that begins with this, the ledger asks for a {@link #PAUSE}. */
+  static final String SLOW = "slow";
+
+  static final Duration PAUSE = Duration.ofMillis(200);
+
   private static final byte[] APPLIED = {'a'};
   private static final byte[] SIZE = {'s'};
 
@@ -32,6 +38,7 @@ final class DiskLedger implements DiskStateMachine<String, String, String> {
   private long applied;
   private long durable;
   private long size;
+  private Duration pause = Duration.ZERO;
 
   /**
    * @param calls counts those of {@link #apply}
@@ -65,6 +72,7 @@ final class DiskLedger implements DiskStateMachine<String, String, String> {
   @Override
   public String apply(String command, long index) {
     calls.incrementAndGet();
+    pause = command.startsWith(SLOW) ? PAUSE : Duration.ZERO;
     changes.put(key(++size), command.getBytes(UTF_8));
     return String.valueOf(size);
   }
@@ -94,6 +102,11 @@ final class DiskLedger implements DiskStateMachine<String, String, String> {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Override
+  public Duration writePause() {
+    return pause;
   }
 
   @Override

@@ -5,9 +5,12 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,7 +30,8 @@ class DiskStateMachineTest {
   @TempDir Path directory;
 
   private StateDatabase open(String node) throws IOException {
-    return StateDatabase.open(directory.resolve("state-" + node), true, WRITE_BUFFER_BYTES);
+    return StateDirectory.open(
+        directory.resolve("state-" + node), StateOptions.ofBuffer(WRITE_BUFFER_BYTES));
   }
 
   private static long snapshots(Path node) throws IOException {
@@ -119,6 +123,25 @@ class DiskStateMachineTest {
 
         until("deletion", () -> isEmpty(database));
       }
+    }
+  }
+
+  @Test
+  void the_leader_waits_between_large_writes_if_the_machine_asks_for_a_pause() throws IOException {
+    try (StateDatabase database = open("node-1");
+        TestNode node =
+            new TestNode(
+                directory.resolve("node"), "", DiskLedger.group(database, new AtomicInteger()))) {
+      String large = DiskLedger.SLOW + LONG_LINE.repeat(20);
+      node.write(large);
+      long began = System.nanoTime();
+
+      for (int write = 0; write < 6; write++) {
+        node.write(large);
+      }
+
+      assertThat(Duration.ofNanos(System.nanoTime() - began))
+          .isGreaterThan(DiskLedger.PAUSE.multipliedBy(4));
     }
   }
 

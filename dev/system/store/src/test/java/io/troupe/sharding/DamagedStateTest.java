@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
@@ -23,9 +25,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Bits are flipped in the tables of the shards' database. */
 @Tag("ci")
@@ -35,26 +34,10 @@ class DamagedStateTest {
 
   @TempDir Path directory;
 
-  /** Tests with these engines run on RocksDB in the Maven profile rocksdb. */
-  static List<TestEngine> usualAndJava() {
-    return List.of(TestEngine.USUAL, TestEngine.JAVA);
-  }
-
   @Test
   void a_leader_that_reads_damage_gives_way_is_named_on_all_nodes_and_is_filled_again()
       throws IOException {
-    damageLeader(TestEngine.USUAL);
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"JAVA", "ROCKSDB"})
-  @Tag("full")
-  void it_does_so_on_the_other_engines(TestEngine engine) throws IOException {
-    damageLeader(engine);
-  }
-
-  private void damageLeader(TestEngine engine) throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, engine, NO_SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, NO_SCAN)) {
       accounts.depositUntilCompacted();
       String leader = leaderOf(accounts.shards("node-1").get(0));
       NodeId name = accounts.store(leader).run().self();
@@ -73,12 +56,11 @@ class DamagedStateTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("usualAndJava")
+  @Test
   @Tag("full")
-  void damage_that_nobody_reads_is_found_on_two_nodes_at_once_and_both_are_filled(TestEngine engine)
+  void damage_that_nobody_reads_is_found_on_two_nodes_at_once_and_both_are_filled()
       throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, SCAN)) {
       accounts.depositUntilCompacted();
 
       flipBits(accounts.stateOf("node-1"));
@@ -95,12 +77,10 @@ class DamagedStateTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("usualAndJava")
+  @Test
   @Tag("full")
-  void a_damaged_state_stays_in_place_until_the_others_are_back(TestEngine engine)
-      throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
+  void a_damaged_state_stays_in_place_until_the_others_are_back() throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, SCAN)) {
       accounts.depositUntilCompacted();
       Path state = accounts.stateOf("node-1");
       NODES.forEach(accounts.cluster::stop);
@@ -125,7 +105,7 @@ class DamagedStateTest {
   @Test
   @Tag("full")
   void a_node_that_ends_while_its_state_is_set_aside_goes_on_with_that() throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, TestEngine.USUAL, SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, SCAN)) {
       accounts.depositUntilCompacted();
       Path first = accounts.stateOf("node-1");
       Path second = accounts.stateOf("node-2");
@@ -147,7 +127,7 @@ class DamagedStateTest {
   @Tag("full")
   void when_all_nodes_are_damaged_each_keeps_its_state_until_one_can_fill_the_others()
       throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, TestEngine.USUAL, NO_SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, NO_SCAN)) {
       accounts.depositUntilCompacted();
       List<Path> states = stopAll(accounts);
       byte[] good = Files.readAllBytes(states.get(2).resolve("db/CURRENT"));
@@ -169,12 +149,11 @@ class DamagedStateTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
+  @Test
   @Tag("full")
-  void two_nodes_with_damage_in_different_shards_fill_each_other_and_a_stale_third(
-      TestEngine engine) throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
+  void two_nodes_with_damage_in_different_shards_fill_each_other_and_a_stale_third()
+      throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, SCAN)) {
       accounts.assertServed("node-1");
       List<Path> states = NODES.stream().map(accounts::stateOf).toList();
       long stale =
@@ -198,12 +177,10 @@ class DamagedStateTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("usualAndJava")
+  @Test
   @Tag("full")
-  void the_last_node_serves_the_shards_that_its_damage_does_not_touch(TestEngine engine)
-      throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
+  void the_last_node_serves_the_shards_that_its_damage_does_not_touch() throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, SCAN)) {
       accounts.depositUntilCompacted(NODES, 10 * StoredAccounts.ACCOUNTS);
       NodeId survivor = accounts.store("node-1").run().self();
       Path state = stopAll(accounts).get(0);
@@ -223,26 +200,6 @@ class DamagedStateTest {
                   .toString()
                   .matches("(?s).*(confirmed a whole state of the shards \\[1]|is kept in).*"));
       accounts.assertServed("node-1", shard -> shard != 1);
-    }
-  }
-
-  /** RocksDB cannot read a table without its footer. */
-  @Test
-  @Tag("full")
-  void the_last_node_serves_all_shards_although_the_footer_of_a_table_is_damaged()
-      throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, TestEngine.NATIVE, SCAN)) {
-      accounts.depositUntilCompacted();
-      NodeId survivor = accounts.store("node-1").run().self();
-      for (Path table : tables(stopAll(accounts).get(0))) {
-        flipBit(table, Files.size(table) - 3);
-      }
-      accounts.cluster.startUnready("node-1");
-      accounts.shards("node-1");
-
-      get(ShardingAdmin.get(accounts.cluster.system("node-1")).recover(List.of(survivor)));
-
-      accounts.assertServed("node-1");
     }
   }
 
@@ -268,7 +225,9 @@ class DamagedStateTest {
 
   private static boolean isWhole(Path state, int shard) {
     try {
-      StateDatabase.verify(state, new ShardKeys(shard).all());
+      for (byte[] prefix : new ShardKeys(shard).prefixes()) {
+        StateDirectory.verify(state, prefix);
+      }
       return true;
     } catch (JournalException.Damaged | IOException damaged) {
       return false;
@@ -279,7 +238,7 @@ class DamagedStateTest {
   @Tag("full")
   void the_only_copy_stays_in_place_and_is_named() throws IOException {
     try (StoredAccounts accounts =
-        new StoredAccounts(directory, TestEngine.USUAL, SCAN + ", troupe.sharding.replicas = 1")) {
+        new StoredAccounts(directory, SCAN + ", troupe.sharding.replicas = 1")) {
       accounts.depositUntilCompacted();
 
       flipBits(accounts.stateOf("node-1"));
@@ -300,8 +259,7 @@ class DamagedStateTest {
   void a_replica_that_differs_from_the_others_with_sound_files_is_filled_again()
       throws IOException {
     try (StoredAccounts accounts =
-        new StoredAccounts(
-            directory, TestEngine.USUAL, "troupe.sharding.state.compare-interval = 3s")) {
+        new StoredAccounts(directory, "troupe.sharding.state.compare-interval = 3s")) {
       accounts.depositUntilCompacted();
       String id = "Account|a7";
       String leader = leaderOf(get(accounts.store("node-1").shards().open()).of(id));
@@ -325,7 +283,7 @@ class DamagedStateTest {
   }
 
   private static void deleteKeysWith(String id, Path state) throws IOException {
-    try (StateDatabase database = StateDatabase.open(state, TestEngine.USUAL.options(64 << 10))) {
+    try (StateDatabase database = StateDirectory.open(state, StateOptions.ofBuffer(64 << 10))) {
       StateDatabase.Changes changes = new StateDatabase.Changes();
       database.scan(
           new byte[0],

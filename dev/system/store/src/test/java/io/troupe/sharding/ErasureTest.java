@@ -54,9 +54,6 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("ci")
 class ErasureTest {
@@ -282,12 +279,9 @@ class ErasureTest {
     assertThat(get(states(system).getObject("Diary|" + SECRET)).value()).isEmpty();
   }
 
-  /** A node that comes back with another engine first copies what the others have erased. */
-  @ParameterizedTest
-  @CsvSource({"NATIVE, NATIVE", "ROCKSDB, NATIVE"})
-  void no_file_has_an_erased_entity_and_a_node_that_was_away_follows(
-      TestEngine engine, TestEngine later) {
-    try (Rig cluster = Rig.of(3, directory).settings(SETTINGS + engine.settings()).start()) {
+  @Test
+  void no_file_has_an_erased_entity_and_a_node_that_was_away_follows() {
+    try (Rig cluster = Rig.of(3, directory).settings(SETTINGS).start()) {
       cluster.systems().forEach(ErasureTest::init);
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
@@ -305,7 +299,7 @@ class ErasureTest {
       assertThat(filesWithSecret("node-2")).isEmpty();
       assertQueriesFindOnlyOthers(system);
 
-      init(cluster.startUnready("node-3", later.settings()));
+      init(cluster.startUnready("node-3"));
       awaitNoSecretAt("node-3");
       assertThat(write(cluster.system("node-3"), "a", "!")).isEqualTo("a!");
       assertThat(write(system, SECRET, "anew")).isEqualTo("anew");
@@ -426,11 +420,10 @@ class ErasureTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource
+  @Test
   @Tag("soak")
-  void nor_has_a_node_that_held_its_shard_earlier_or_got_it_under_load(TestEngine engine) {
-    try (Rig cluster = Rig.of(3, directory).settings(SETTINGS + engine.settings()).start()) {
+  void nor_has_a_node_that_held_its_shard_earlier_or_got_it_under_load() {
+    try (Rig cluster = Rig.of(3, directory).settings(SETTINGS).start()) {
       cluster.systems().forEach(ErasureTest::init);
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);

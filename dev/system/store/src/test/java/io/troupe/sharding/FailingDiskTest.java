@@ -9,9 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * For a while, the engine can make no file on any node: its directory is not there. The simulator's
@@ -21,11 +20,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FailingDiskTest {
   @TempDir Path directory;
 
-  @ParameterizedTest
-  @EnumSource
-  void all_shards_serve_again_after_the_disks_of_all_nodes_have_failed(TestEngine engine)
-      throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, engine, "")) {
+  @Test
+  void all_shards_serve_again_after_the_disks_of_all_nodes_have_failed() throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, "")) {
       accounts.assertServed("node-1");
 
       for (String node : NODES) {

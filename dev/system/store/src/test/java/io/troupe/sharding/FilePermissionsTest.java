@@ -32,7 +32,7 @@ class FilePermissionsTest {
     String settings =
         """
         troupe.persistence { file-access = %s, leveldb.journal.native = %s }
-        troupe.sharding { shards = 2, replicas = 1, state.native = %2$s }
+        troupe.sharding { shards = 2, replicas = 1 }
         """
             .formatted(access, isNative);
     try (LoggedWarnings warnings = new LoggedWarnings(SYSTEM);
@@ -63,7 +63,7 @@ class FilePermissionsTest {
     }
   }
 
-  /** LevelDB creates the files in the directories "db", which protect them. */
+  /** LevelDB and RocksDB create the files in the directories "db", which protect them. */
   private static void assertModes(Path top, String ofDirectories) throws IOException {
     try (Stream<Path> all = Files.walk(top)) {
       for (Path path : all.filter(it -> !it.getParent().endsWith("db")).toList()) {

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory of a running node leaves its place. {@code LostJournalTest} is the short form. */
@@ -32,7 +31,7 @@ class LostDirectoryTest {
 
   @Test
   void a_node_whose_directory_is_deleted_takes_no_writes_and_makes_no_new_one() throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, 1, TestEngine.USUAL, "")) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, 1, "")) {
       accounts.assertServed(NODE);
       Path data = accounts.cluster.directory(NODE);
 
@@ -47,7 +46,7 @@ class LostDirectoryTest {
   @ValueSource(strings = {"", "journal", "shards"})
   void a_node_does_not_go_on_with_a_copy_and_serves_when_its_own_directory_is_back(String part)
       throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, 1, TestEngine.USUAL, "")) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, 1, "")) {
       accounts.assertServed(NODE);
       Path place = accounts.cluster.directory(NODE).resolve(part);
 
@@ -70,7 +69,7 @@ class LostDirectoryTest {
 
   @Test
   void a_sole_node_writes_its_deleted_logs_again_and_loses_nothing() throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, 1, TestEngine.USUAL, "")) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, 1, "")) {
       accounts.assertServed(NODE);
 
       delete(accounts, "**.log");
@@ -86,20 +85,21 @@ class LostDirectoryTest {
 
   @Test
   void health_names_a_deleted_manifest_while_a_backup_still_saves_the_data() throws IOException {
-    health_names_any_deleted_file(TestEngine.USUAL, "**/MANIFEST-*");
+    health_names_any_deleted_file("**/MANIFEST-*");
   }
 
   @Tag("soak")
   @ParameterizedTest
-  @CsvSource({
-    "ROCKSDB, shards/db/MANIFEST-*",
-    "ROCKSDB, shards/db/*.sst",
-    "JAVA, shards/db/CURRENT",
-    "JAVA, journal/store",
-    "JAVA, identity"
-  })
-  void health_names_any_deleted_file(TestEngine engine, String files) throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, 1, engine, "")) {
+  @ValueSource(
+      strings = {
+        "shards/db/MANIFEST-*",
+        "shards/db/*.sst",
+        "shards/db/CURRENT",
+        "journal/store",
+        "identity"
+      })
+  void health_names_any_deleted_file(String files) throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, 1, "")) {
       accounts.assertServed(NODE);
       until(
           "a file is deleted, and health names it",

@@ -51,7 +51,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
@@ -98,24 +97,11 @@ class RestoreTest {
   @Test
   void the_application_waits_for_its_restore_and_goes_on_with_fewer_shards_beside_the_old_cluster()
       throws IOException {
-    restoreBeside(TestEngine.USUAL, TestEngine.USUAL);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"ROCKSDB, NATIVE", "NATIVE, ROCKSDB"})
-  void it_does_so_on_another_engine(TestEngine from, TestEngine into) throws IOException {
-    restoreBeside(from, into);
-  }
-
-  private void restoreBeside(TestEngine from, TestEngine into) throws IOException {
     try (Rig old =
             Rig.of(1, directory.resolve("old"))
-                .settings(REMEMBER + "troupe.sharding.shards = 5" + from.settings())
+                .settings(REMEMBER + "troupe.sharding.shards = 5")
                 .start();
-        Rig fresh =
-            Rig.of(1, directory.resolve("new"))
-                .settings(REMEMBER + AWAIT + into.settings())
-                .startUnready()) {
+        Rig fresh = Rig.of(1, directory.resolve("new")).settings(REMEMBER + AWAIT).startUnready()) {
       Accounts.init(old.system("node-1"));
       NAMES.forEach(name -> Accounts.deposit(old.system("node-1"), name, 5));
       done(admin(old, "node-1").backup(target, true, progress -> {}));

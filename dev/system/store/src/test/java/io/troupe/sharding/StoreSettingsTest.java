@@ -47,7 +47,7 @@ class StoreSettingsTest {
           hold-timeout = soon                      | duration
           down-after = 1s                          | from 2 s to 1 h
           max-object-bytes = 1                     | from 64 KiB to 1 GiB
-          state.native = maybe                     | use on or off
+          state.refill = maybe                     | use on or off
           entities.max-held-messages = many        | use a whole number
           entities.refuse-hopeless-asks = maybe    | use on or off
           entities.stop-timeout = soon             | duration

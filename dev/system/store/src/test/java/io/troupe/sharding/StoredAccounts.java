@@ -37,11 +37,11 @@ final class StoredAccounts implements AutoCloseable {
   private final AtomicLongArray balances = new AtomicLongArray(ACCOUNTS);
   private final List<String> losses = new CopyOnWriteArrayList<>();
 
-  StoredAccounts(Path directory, TestEngine engine, String settings) {
-    this(directory, NODES.size(), engine, settings);
+  StoredAccounts(Path directory, String settings) {
+    this(directory, NODES.size(), settings);
   }
 
-  StoredAccounts(Path directory, int size, TestEngine engine, String settings) {
+  StoredAccounts(Path directory, int size, String settings) {
 
     this.cluster =
         Rig.of(size, directory)
@@ -53,7 +53,7 @@ final class StoredAccounts implements AutoCloseable {
                 }
                 %s
                 """
-                    .formatted(engine.settings() + settings))
+                    .formatted(settings))
             .onStart(Accounts::init)
             .start();
   }

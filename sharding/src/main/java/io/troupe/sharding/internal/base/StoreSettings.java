@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.base;
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.GroupOptions;
-import io.troupe.persistence.database.StateEngines;
 import io.troupe.persistence.database.StateOptions;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.persistence.internal.settings.Section;
@@ -91,12 +90,8 @@ public record StoreSettings(
   }
 
   private static StateOptions readStateOptions(Section store) {
-    String engine = store.text("state.engine");
     return new StateOptions(
-        store.checked("state.engine", () -> StateEngines.named(engine).name()),
-        store.flag("state.native"),
-        budget(store, "state.write-buffer-size"),
-        store.budget("state.rocksdb-memory", 32 << 20));
+        budget(store, "state.write-buffer-size"), store.budget("state.rocksdb-memory", 32 << 20));
   }
 
   /** Returns the keys below {@code troupe.sharding}. */

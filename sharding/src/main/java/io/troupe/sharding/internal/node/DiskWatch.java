@@ -9,7 +9,6 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.Notes;
 import io.troupe.sharding.internal.node.OwnRoom.Level;
 import io.troupe.sharding.internal.shard.client.ShortNodes;
-import io.troupe.sharding.internal.shard.database.EngineAdvice;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.ring.Finding;
 import java.nio.file.Path;
@@ -116,10 +115,7 @@ final class DiskWatch {
         });
     database.hinder(lost.or(room::whyFull), blocking);
     problems =
-        Stream.of(
-                room.problem(),
-                lost.isPresent() ? Optional.<Finding>empty() : files.problem(),
-                EngineAdvice.of(database))
+        Stream.of(room.problem(), lost.isPresent() ? Optional.<Finding>empty() : files.problem())
             .flatMap(Optional::stream)
             .toList();
     if (isShort != wasShort || (isShort && now - toldNanos >= REPEAT_NANOS)) {

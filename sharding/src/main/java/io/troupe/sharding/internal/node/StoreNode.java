@@ -36,9 +36,10 @@ import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.client.ShortNodes;
-import io.troupe.sharding.internal.shard.database.EngineChange;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
+import io.troupe.sharding.internal.shard.database.StateConversion;
 import io.troupe.sharding.internal.shard.machine.OffsetClock;
+import io.troupe.sharding.internal.shard.rolling.IgnoredSettings;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
@@ -82,7 +83,7 @@ public final class StoreNode implements Extension {
   private final ShardDatabase database;
   private final RestoreGate restoreGate;
   private final MigrationGate migrationGate;
-  private final EngineChange engineChange;
+  private final StateConversion conversion;
   private final Maintenance maintenance;
   private final HealthMonitor health;
   private final FitnessView fitness;
@@ -96,6 +97,7 @@ public final class StoreNode implements Extension {
     this.host = ReplicaHost.get(system);
     this.bootstrap = LocalBootstrap.get(system.classicSystem());
     StoreSettings settings = StoreSettings.read(system.settings().config());
+    IgnoredSettings.warnOf(system.settings().config());
     this.restoreGate = new RestoreGate();
     this.self = LocalNode.join(system);
     if (self.holds()) {
@@ -135,7 +137,7 @@ public final class StoreNode implements Extension {
             host.directory("shards"),
             settings,
             new RingFile(host).isReplicated());
-    this.engineChange = new EngineChange(database);
+    this.conversion = new StateConversion(database);
     this.maintenance = new Maintenance(shared, database, shards.largeItems(), ring::placement);
     Adapter.toClassic(system).registerOnTermination(database::close);
     this.health =
@@ -150,7 +152,7 @@ public final class StoreNode implements Extension {
                 maintenance::isRefilling,
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
                 database::isWhole,
-                engineChange::progress,
+                conversion::progress,
                 this::waitsFor,
                 this::whyClosed,
                 new LeaderQuota(isCold())));
@@ -165,7 +167,7 @@ public final class StoreNode implements Extension {
 
   /**
    * Runs the steps of the store's start. None waits for another node. The last steps run on the
-   * caller's thread, unless the engine changes or the node of a test has yet to join.
+   * caller's thread, unless the state is converted or the node of a test has yet to join.
    */
   private void start() {
     listProblems();
@@ -177,8 +179,8 @@ public final class StoreNode implements Extension {
     ring.watch(now -> bootstrap.foreignNodes().onState(ring.client().newestState()));
     ring.watch(this::startOrMoveShards);
     CompletableFuture<Void> ringStarted =
-        changeEngine()
-            .thenCompose(changed -> LocalNode.withFounders(system, self))
+        convertState()
+            .thenCompose(converted -> LocalNode.withFounders(system, self))
             .thenAccept(this::startRing);
     reportFailureOf(ringStarted);
   }
@@ -265,7 +267,7 @@ public final class StoreNode implements Extension {
     health.problems().add("the bootstrap", bootstrap::problems);
     health.problems().add("the application's groups", this::groupsNotBegun);
     health.problems().add("the database", database::problems);
-    health.problems().add("the engine", engineChange::problems);
+    health.problems().add("the conversion", conversion::problems);
     health.problems().add("erasure", maintenance::problems);
     health.problems().add("the entities", () -> run.measurements().failing().problems(run.self()));
     Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
@@ -296,8 +298,8 @@ public final class StoreNode implements Extension {
         .register(shards.leaderWork()::finish);
   }
 
-  private CompletableFuture<Void> changeEngine() {
-    return engineChange.start(system.dispatchers().lookup(ShardingDispatcher.IO));
+  private CompletableFuture<Void> convertState() {
+    return conversion.start(system.dispatchers().lookup(ShardingDispatcher.IO));
   }
 
   /** Throws a failure that is known already. No caller hears a later one, so that ends the node. */

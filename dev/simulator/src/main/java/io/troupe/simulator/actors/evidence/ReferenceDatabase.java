@@ -1,7 +1,9 @@
 package io.troupe.simulator.actors.evidence;
 
+import io.troupe.persistence.database.SortedEntries;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -41,6 +43,14 @@ final class ReferenceDatabase implements StateDatabase {
         changes.add(new Change(key, before, value.orElse(null)));
       }
     });
+  }
+
+  @Override
+  public void replace(byte[] from, byte[] to, SortedEntries fresh) throws IOException {
+    Changes all = new Changes();
+    entries.subMap(from, to).keySet().forEach(all::delete);
+    fresh.within(from, to).forEach(all::put);
+    write(all);
   }
 
   @Override

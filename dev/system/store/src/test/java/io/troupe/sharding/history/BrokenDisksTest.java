@@ -2,7 +2,6 @@ package io.troupe.sharding.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.history.Probes.Silence;
 import io.troupe.testkit.multijvm.Disruption;
 import io.troupe.testkit.multijvm.Disruption.Kind;
@@ -13,10 +12,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Syncs fail or hang on all nodes at once. Prints how long entities were silent after that. */
 class BrokenDisksTest {
@@ -38,13 +36,11 @@ class BrokenDisksTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
 
-  @ParameterizedTest
-  @EnumSource
+  @Test
   @Tag("soak")
-  void every_entity_answers_again_and_no_node_is_restarted(TestEngine engine) throws IOException {
+  void every_entity_answers_again_and_no_node_is_restarted() throws IOException {
     List<Long> endsNanos = new ArrayList<>();
-    try (HistoryNodes nodes =
-        new HistoryNodes(HistoryNodes.FOUNDERS, directory, 1, SETTINGS + engine.settings())) {
+    try (HistoryNodes nodes = new HistoryNodes(HistoryNodes.FOUNDERS, directory, 1, SETTINGS)) {
       Notebooks notebooks = new Notebooks(directory);
       nodes.start(HistoryNodes.FOUNDERS);
       notebooks.awaitAnswersOf(nodes.jvms());

@@ -2,8 +2,6 @@ package io.troupe.sharding.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.persistence.database.StateDatabase;
-import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.history.Projector.Projected;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.Waiting;
@@ -20,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Entities in three JVMs write, snapshot, delete and are projected, under kills, pauses, cuts, disk
- * errors and flipped bits. Each node has another engine. Only killed processes are started again;
- * one that ends by itself fails the test.
+ * errors and flipped bits. Only killed processes are started again; one that ends by itself fails
+ * the test.
  */
 @Tag("soak")
 class StoreSoakTest {
@@ -36,8 +34,8 @@ class StoreSoakTest {
       troupe.sharding.raft { snapshot-after-bytes = 16 KiB, retained-bytes = 16 KiB }
       """;
 
-  private static final Map<String, TestEngine> ENGINES =
-      Map.of("node-1", TestEngine.NATIVE, "node-2", TestEngine.JAVA, "node-3", TestEngine.ROCKSDB);
+  /** The journal of this node is on the pure-Java engine. */
+  private static final String ON_JAVA = "node-2";
 
   private static final Duration PROJECTION_TIMEOUT = Duration.ofMinutes(3);
 
@@ -48,7 +46,7 @@ class StoreSoakTest {
   private Path directory = Path.of("");
 
   @Test
-  void nothing_is_lost_or_wrong_with_one_node_of_each_engine() throws IOException {
+  void nothing_is_lost_or_wrong_under_many_short_faults() throws IOException {
     HistoryNodes.assumeAddressesFor(HistoryNodes.FOUNDERS);
     FileFaults files = new FileFaults(directory, "node-3");
     String run = "-Dseed=%d -Dtests.faults=%d".formatted(seed, faults);
@@ -58,18 +56,14 @@ class StoreSoakTest {
             HistoryNodes.FOUNDERS,
             directory,
             seed,
-            node -> SETTINGS + ENGINES.get(node).settings(),
+            node ->
+                SETTINGS + "troupe.persistence.leveldb.journal.native = " + !node.equals(ON_JAVA),
             node -> node.equals(files.node()) ? files.environment() : Map.of())) {
       Notebooks notebooks = new Notebooks(directory);
       nodes.start(HistoryNodes.FOUNDERS);
       notebooks.awaitWrites(nodes.jvms());
       suffer(new ShortFaults(nodes, notebooks, files, directory, seed));
       nodes.end();
-      for (String node : HistoryNodes.FOUNDERS) {
-        assertThat(StateDatabase.engineOf(directory.resolve(node).resolve("shards")))
-            .isEqualTo(ENGINES.get(node).configuredName());
-      }
-
       List<Note> notes = notebooks.all();
       new Findings(notes, List.of()).assertLinearizable(directory);
       assertProjected(notes, nodes);

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The store on the engine of all machines but x86-64, with so small a buffer that tables matter.
+ * The store with the journal of all machines but x86-64, with so small a buffer that tables matter.
  */
 @Tag("ci")
 class JavaEngineJournalTest extends JournalContract {
@@ -17,7 +17,7 @@ class JavaEngineJournalTest extends JournalContract {
     return ConfigFactory.parseString(
             """
             troupe.persistence.leveldb.journal.native = off
-            troupe.sharding.state { native = off, write-buffer-size = 256 KiB }
+            troupe.sharding.state.write-buffer-size = 256 KiB
             """)
         .withFallback(NodeSettings.alone(directory));
   }

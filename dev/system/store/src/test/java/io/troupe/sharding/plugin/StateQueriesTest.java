@@ -9,8 +9,9 @@ import io.troupe.persistence.contract.OnJournal;
 import io.troupe.persistence.contract.Streams;
 import io.troupe.persistence.contract.Streams.Live;
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.rig.NodeSettings;
-import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.store.StateRecord;
@@ -210,7 +211,7 @@ class StateQueriesTest extends OnJournal {
     ids.forEach(it -> stored.put(new ShardKeys(shards.numberOf(it)).state(it), old.toByteArray()));
     stop();
     try (StateDatabase database =
-        StateDatabase.open(elsewhere.resolve("shards"), TestEngine.USUAL.options(1 << 20))) {
+        StateDirectory.open(elsewhere.resolve("shards"), StateOptions.ofBuffer(1 << 20))) {
       for (Shard shard : shards.all()) { // a state that has applied nothing is discarded
         byte[] applied = new ShardKeys(shard.number()).applied();
         if (database.get(applied).isEmpty()) {

@@ -21,9 +21,8 @@ import org.apache.pekko.persistence.JournalProtocol.RecoverySuccess;
 import org.apache.pekko.persistence.JournalProtocol.WriteMessageSuccess;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node whose write buffer is so small that it answers from its tables. */
 class StateTablesTest {
@@ -33,14 +32,14 @@ class StateTablesTest {
 
   @TempDir Path directory;
 
-  private JournalDriver start(boolean useNative, int shards, String settings) {
+  private JournalDriver start(int shards, String settings) {
     return new JournalDriver(
         ConfigFactory.parseString(
                 """
-                troupe.sharding { shards = %d, state { native = %s, write-buffer-size = 256 KiB } }
+                troupe.sharding { shards = %d, state.write-buffer-size = 256 KiB }
                 %s
                 """
-                    .formatted(shards, useNative, settings))
+                    .formatted(shards, settings))
             .withFallback(NodeSettings.alone(directory)));
   }
 
@@ -62,15 +61,14 @@ class StateTablesTest {
         .join();
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @Test
   @Tag("soak")
-  void after_each_burst_every_entity_has_the_events_that_were_acknowledged(boolean useNative) {
+  void after_each_burst_every_entity_has_the_events_that_were_acknowledged() {
     long seed = Long.getLong("seed", 1);
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     long[] acknowledged = new long[ENTITIES];
-    try (JournalDriver journal = start(useNative, 31, "")) {
+    try (JournalDriver journal = start(31, "")) {
       for (int burst = 0; burst < 1_000; burst++) {
         int writer = random.nextInt(ENTITIES);
         int events = random.nextInt(20, 81);
@@ -86,12 +84,10 @@ class StateTablesTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void an_entity_whose_keys_are_damaged_does_not_recover_without_its_events(boolean useNative)
-      throws IOException {
+  @Test
+  void an_entity_whose_keys_are_damaged_does_not_recover_without_its_events() throws IOException {
     String id = "account-of-anna";
-    try (JournalDriver journal = start(useNative, 3, "troupe.sharding.hold-timeout = 5s")) {
+    try (JournalDriver journal = start(3, "troupe.sharding.hold-timeout = 5s")) {
       write(journal, id, 1, 3);
       long others = 0;
       while (damage("of-anna") == 0) {

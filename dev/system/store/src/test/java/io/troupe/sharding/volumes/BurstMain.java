@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
-import io.troupe.sharding.TestEngine;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes 660 MiB of events to one node on a volume of 1.5 GiB, unless it refuses before, and prints
- * how much of the volume that has taken at most. Its arguments are a directory and an engine.
+ * how much of the volume that has taken at most. Its argument is a directory.
  */
 final class BurstMain {
   static final String RESULT = "result: ";
@@ -24,17 +23,17 @@ final class BurstMain {
   private BurstMain() {}
 
   public static void main(String[] arguments) {
-    Volume.runAndEnd(() -> run(Path.of(arguments[0]), TestEngine.valueOf(arguments[1])));
+    Volume.runAndEnd(() -> run(Path.of(arguments[0])));
   }
 
-  private static void run(Path directory, TestEngine engine) throws Exception {
+  private static void run(Path directory) throws Exception {
     Volume volume = Volume.mountFor(directory.resolve("node-1"), 1536);
     AtomicLong peakMib = new AtomicLong();
     Runnable sample = () -> peakMib.accumulateAndGet(volume.usedMib(), Math::max);
     var sampling =
         Executors.newSingleThreadScheduledExecutor()
             .scheduleAtFixedRate(sample, 0, 10, TimeUnit.MILLISECONDS);
-    String settings = NodeSettings.NO_NETWORK + engine.settings() + "troupe.sharding.shards = 31";
+    String settings = NodeSettings.NO_NETWORK + "troupe.sharding.shards = 31";
     Rig node = Rig.of(1, directory).settings(settings).onStart(Logs::init).start();
     Logs logs = new Logs(node.system(), 200, 20, 2 << 10);
 
@@ -45,10 +44,9 @@ final class BurstMain {
     sampling.cancel(false);
     Path data = directory.resolve("node-1");
     System.out.printf(
-        "%s%s, %s: %d MiB of events, %d MiB of disk at the peak; now %d MiB, of which %d are the"
+        "%s%s: %d MiB of events, %d MiB of disk at the peak; now %d MiB, of which %d are the"
             + " state, %d the journal's tables, and %d its log%n",
         RESULT,
-        engine,
         failures.isEmpty() ? "all taken" : "refused",
         logs.acknowledgedMib(),
         peakMib.get(),

@@ -4,7 +4,8 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
-import io.troupe.sharding.TestEngine;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.Random;
 
 /**
  * Has RocksDB give back the space of deleted entries below the reserve, in several rounds, each
- * with other tables in its levels. The argument is a directory.
+ * with other tables in its levels. The arguments are a directory, and the family: rows or events.
  */
 final class DeletionMain {
   private static final int ROUNDS = 24;
@@ -26,16 +27,18 @@ final class DeletionMain {
   private final Random random = new Random(1);
   private final int[] lengths = new int[STREAMS];
 
-  private DeletionMain(Volume volume) {
+  private final int familyBit;
+
+  private DeletionMain(Volume volume, String family) {
+    this.familyBit = family.equals("events") ? Integer.MIN_VALUE : 0;
     this.volume = volume;
   }
 
   public static void main(String[] arguments) {
     Volume.runAndEnd(() -> {
       Path data = Path.of(arguments[0], "state");
-      DeletionMain run = new DeletionMain(Volume.mountFor(data, 640));
-      try (StateDatabase database =
-          StateDatabase.open(data, TestEngine.ROCKSDB.options(64 << 20))) {
+      DeletionMain run = new DeletionMain(Volume.mountFor(data, 640), arguments[1]);
+      try (StateDatabase database = StateDirectory.open(data, StateOptions.ofBuffer(64 << 20))) {
         run.write(database, 200);
         for (int round = 0; round < ROUNDS; round++) {
           run.write(database, 26 + round * 5 % 12);
@@ -69,7 +72,7 @@ final class DeletionMain {
     volume.removeNeighbour();
   }
 
-  private static byte[] key(int stream, int number) {
-    return ByteBuffer.allocate(2 * Integer.BYTES).putInt(stream).putInt(number).array();
+  private byte[] key(int stream, int number) {
+    return ByteBuffer.allocate(2 * Integer.BYTES).putInt(stream | familyBit).putInt(number).array();
   }
 }

@@ -3,65 +3,37 @@ package io.troupe.sharding.volumes;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.troupe.persistence.JournalException;
 import io.troupe.persistence.ScratchFile;
 import io.troupe.persistence.database.StateDatabase;
-import io.troupe.sharding.TestEngine;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Random;
 
-/**
- * Has one engine meet a full volume, without a node. Its arguments are a directory and an engine.
- */
+/** Has RocksDB meet a full volume, without a node. Its argument is a directory. */
 final class EngineMain {
   private static final int BUFFER_BYTES = 512 << 10;
 
   private final Path data;
   private final Volume volume;
-  private final TestEngine engine;
+
   private final Random random = new Random(1);
   private int entries;
 
-  private EngineMain(Path directory, TestEngine engine) throws Exception {
+  private EngineMain(Path directory) throws Exception {
     this.data = directory.resolve("state");
     this.volume = Volume.mountFor(data, 256);
-    this.engine = engine;
   }
 
   public static void main(String[] arguments) {
     Volume.runAndEnd(() -> {
-      EngineMain run = new EngineMain(Path.of(arguments[0]), TestEngine.valueOf(arguments[1]));
-      if (run.engine == TestEngine.ROCKSDB) {
-        run.aMergeWaitsForRoom();
-      } else {
-        run.aFullDiskIsRefused();
-      }
+      EngineMain run = new EngineMain(Path.of(arguments[0]));
+      run.aMergeWaitsForRoom();
       run.aTemporaryFileLeavesRoom();
     });
-  }
-
-  private void aFullDiskIsRefused() throws IOException {
-    try (StateDatabase database = open()) {
-      volume.leave(7);
-      Throwable refusal =
-          until(
-              "a write fails", () -> catchThrowable(() -> write(database, 256)), Objects::nonNull);
-      assertThat(refusal)
-          .isInstanceOf(JournalException.Unavailable.class)
-          .hasMessageContaining("less than 8 MiB free");
-    }
-    volume.leave(0);
-    assertThatIOException().isThrownBy(this::open);
-
-    volume.removeNeighbour();
-    try (StateDatabase database = open()) {
-      write(database, 256);
-    }
   }
 
   /** The twelfth table makes a merge due, which needs more than is left. */
@@ -99,13 +71,14 @@ final class EngineMain {
   }
 
   private StateDatabase open() throws IOException {
-    return StateDatabase.open(data, engine.options(BUFFER_BYTES));
+    return StateDirectory.open(data, StateOptions.ofBuffer(BUFFER_BYTES));
   }
 
   private void write(StateDatabase database, int kib) {
     for (int i = 0; i < kib; i++, entries++) {
       byte[] key = new byte[16];
       random.nextBytes(key);
+      key[0] &= Byte.MAX_VALUE; // a row
       database.write(new StateDatabase.Changes().put(key, new byte[960]));
     }
   }

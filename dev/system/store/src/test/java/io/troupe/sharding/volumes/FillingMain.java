@@ -11,7 +11,6 @@ import io.troupe.protocols.NodeId;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Notebook;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -30,7 +29,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
-/** The scenario of {@link SmallVolumesTest}. Its arguments are a directory and an engine. */
+/** The scenario of {@link SmallVolumesTest}. Its argument is a directory. */
 final class FillingMain {
   private static final Duration BRIEFLY = Duration.ofSeconds(1);
   private static final String SHORT = "this node has reached the reserve";
@@ -41,18 +40,18 @@ final class FillingMain {
   private final Rig cluster;
   private final Logs logs;
 
-  private FillingMain(Path directory, TestEngine engine) throws Exception {
+  private FillingMain(Path directory) throws Exception {
     this.directory = directory;
     for (int node = 1; node <= 3; node++) {
       volumes.add(Volume.mountFor(directory.resolve("node-" + node), 256));
     }
-    this.cluster = Rig.of(3, directory).settings(engine.settings()).onStart(Logs::init).start();
+    this.cluster = Rig.of(3, directory).onStart(Logs::init).start();
     this.logs = new Logs(cluster.system(), 5, 4, 20 << 10);
   }
 
   public static void main(String[] arguments) {
     Volume.runAndEnd(() -> {
-      FillingMain nodes = new FillingMain(Path.of(arguments[0]), TestEngine.valueOf(arguments[1]));
+      FillingMain nodes = new FillingMain(Path.of(arguments[0]));
       nodes.oneNodeFills();
       nodes.allNodesFill();
       nodes.neighboursTakeTheLastByte();

@@ -11,7 +11,6 @@ import io.troupe.rig.samples.EventLog;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.ring.Finding;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +35,7 @@ import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 
 /**
  * A store of typed entities reaches its reserve three times, and an operator takes each way out
- * that the manual has. The arguments are a directory and an engine.
+ * that the manual has. The argument is a directory.
  */
 final class WayOutMain {
   private static final String NODE = "node-1";
@@ -57,14 +56,14 @@ final class WayOutMain {
   private final Rig cluster;
   private volatile boolean hasRetention;
 
-  private WayOutMain(Path directory, TestEngine engine) throws Exception {
+  private WayOutMain(Path directory) throws Exception {
     this.volume = Volume.mountFor(directory.resolve(NODE), 640);
-    this.cluster = Rig.of(1, directory).settings(engine.settings()).onStart(this::init).start();
+    this.cluster = Rig.of(1, directory).onStart(this::init).start();
   }
 
   public static void main(String[] arguments) {
     Volume.runAndEnd(() -> {
-      WayOutMain store = new WayOutMain(Path.of(arguments[0]), TestEngine.valueOf(arguments[1]));
+      WayOutMain store = new WayOutMain(Path.of(arguments[0]));
       for (int entity = 0; entity < ENTITIES; entity++) {
         for (int write = 0; write < EVENTS / 8; write++) {
           get(store.append(entity, 8));

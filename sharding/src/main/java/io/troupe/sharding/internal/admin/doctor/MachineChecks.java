@@ -17,7 +17,7 @@ public final class MachineChecks {
   private static final long LEAST_OPEN_FILES = 4_096;
 
   /** RocksDB keeps each table open. */
-  private static final long OPEN_FILES_OF_GIGABYTE = 30;
+  private static final long OPEN_FILES_OF_GIGABYTE = 120;
 
   /** Up to this heap, the pauses of the serial collector are short, and it saves memory. */
   private static final long SMALL_HEAP_BYTES = 256 << 20;

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class Survey {
   public static final GroupId RING = new GroupId("ring");
 
-  /** A received replica needs room for itself, and as much again while LevelDB compacts it. */
+  /** A received replica needs room for itself, and as much again while RocksDB compacts it. */
   private static final int ROOM_FOR_REPLICA = 2;
 
   private final Placement placement;

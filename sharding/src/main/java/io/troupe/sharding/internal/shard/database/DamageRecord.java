@@ -77,7 +77,7 @@ final class DamageRecord {
     return Optional.ofNullable(checked).map(found -> found.withHindered(hindered));
   }
 
-  /** Returns true once if a machine has stopped: LevelDB repeats an error until it is closed. */
+  /** Returns true once if a machine has stopped: RocksDB repeats an error until it is closed. */
   synchronized boolean takeReopening() {
     boolean isDue = !stopped.isEmpty() && !wasReopened;
     wasReopened |= isDue;

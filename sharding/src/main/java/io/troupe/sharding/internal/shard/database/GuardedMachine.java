@@ -12,7 +12,6 @@ import io.troupe.sharding.internal.shard.machine.ShardMachine;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -85,11 +84,6 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply>, S
   @Override
   public void commit(long index) {
     run(() -> machine.commit(index));
-  }
-
-  @Override
-  public Duration writePause() {
-    return machine.writePause();
   }
 
   @Override

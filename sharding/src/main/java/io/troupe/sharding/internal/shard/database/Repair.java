@@ -34,7 +34,7 @@ public final class Repair {
   private final Surroundings surroundings;
   private final int shards;
 
-  /** Whether the last check has read entries that LevelDB cannot find any more. */
+  /** Whether the last check has read entries that RocksDB cannot find any more. */
   private boolean needsCopy;
 
   private long nextCheckNanos;
@@ -78,7 +78,9 @@ public final class Repair {
 
   private void verify(int shard, Set<Integer> altered, Set<Integer> unreadable) {
     try {
-      needsCopy |= !surroundings.verifyStates(database.directory(), new ShardKeys(shard).all());
+      for (byte[] prefix : new ShardKeys(shard).prefixes()) {
+        needsCopy |= !surroundings.verifyStates(database.directory(), prefix);
+      }
     } catch (JournalException.Damaged found) {
       altered.add(shard);
     } catch (IOException | UncheckedIOException failed) {

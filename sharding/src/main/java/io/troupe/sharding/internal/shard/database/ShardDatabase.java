@@ -3,13 +3,15 @@ package io.troupe.sharding.internal.shard.database;
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Surroundings;
+import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.FilePlace;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.ProgressListener;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.StateDatabase;
-import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -68,13 +70,17 @@ public final class ShardDatabase implements AutoCloseable {
   private final StoreSettings settings;
   private final DamageRecord damage = new DamageRecord();
 
-  /** The newest opening, which may have failed; none if the database was damaged at the start. */
+  /** The newest opening, which may have failed; none while the database was never opened. */
   private volatile @Nullable Opening opening;
 
   /** Whether other nodes have the shards, too. */
   private volatile boolean hasOtherReplicas;
 
   private volatile boolean isRebuilding;
+
+  /** Whether the files are an earlier release's, and {@link #convert} has not ended yet. */
+  private volatile boolean isConverting;
+
   private volatile List<Path> copies;
 
   /** The failure of the last attempt to open, until one succeeds. */
@@ -89,11 +95,8 @@ public final class ShardDatabase implements AutoCloseable {
   private long attemptNanos;
   private volatile boolean isClosed;
 
-  /** The engine of the files, when they were last opened. */
-  private volatile String engine = StateOptions.LEVELDB;
-
   /**
-   * Opens the database.
+   * Opens the database, unless it needs a {@link StateConversion}.
    *
    * @param hasOtherReplicas as far as is known yet
    * @throws UncheckedIOException if the directory cannot be used
@@ -113,8 +116,9 @@ public final class ShardDatabase implements AutoCloseable {
     this.attemptNanos = surroundings.nanoTime();
     try {
       this.copies = DamagedCopies.in(directory);
+      this.isConverting = StateDirectory.isOutdated(directory);
       try {
-        this.opening = open();
+        this.opening = isConverting ? null : open();
       } catch (JournalException.Damaged found) {
         Optional<String> objection = whyKept().or(this::whyAllIsLost);
         if (objection.isPresent()) {
@@ -147,7 +151,6 @@ public final class ShardDatabase implements AutoCloseable {
     try {
       StateDatabase opened = surroundings.openStates(directory, settings.stateOptions());
       try {
-        engine = StateDatabase.engineOf(directory);
         Path files = directory.resolve("db");
         return new Opening(
             opened, Files.exists(files) ? Optional.of(FilePlace.of(files)) : Optional.empty());
@@ -156,27 +159,47 @@ public final class ShardDatabase implements AutoCloseable {
         throw failed;
       }
     } catch (JournalException.Damaged found) {
-      engine = StateDatabase.engineOf(directory);
       throw JournalDamage.withoutFix(found);
+    } catch (DataDirectoryException refused) {
+      if (damage.sign().isPresent() && StateDirectory.isOutdated(directory)) {
+        throw new JournalException.Damaged("the repair has yet to convert " + directory, refused);
+      }
+      throw refused;
     }
   }
 
-  String engine() {
-    return engine;
+  boolean isConverting() {
+    return isConverting;
   }
 
-  /** Returns the options for new files. */
-  StateOptions configuredOptions() {
-    return settings.stateOptions();
-  }
-
-  /** Closes the database for some work on its files, and tries to open it again. */
-  synchronized void whileClosed(Runnable work) {
-    if (!isClosed) {
-      endOpening();
-      work.run();
-      reopen();
+  /**
+   * Converts the files of an earlier release, and opens them. Damaged files are left to the {@link
+   * Repair}, which converts the whole shards, if other nodes can fill the rest.
+   *
+   * @return false if the files are left to the repair
+   * @throws JournalException.Damaged if they are damaged, and must stay as they are
+   */
+  synchronized boolean convert(ProgressListener progress) throws IOException {
+    if (isClosed) {
+      throw new IOException("the node has ended");
     }
+    try {
+      StateDirectory.convert(directory, settings.stateOptions(), progress);
+      opening = open();
+    } catch (JournalException.Damaged found) {
+      JournalException.Damaged plain = JournalDamage.withoutFix(found);
+      Optional<String> objection =
+          hasOtherReplicas
+              ? whyKept()
+              : Optional.of("No other node has these shards, so it is kept as it is");
+      if (objection.isPresent()) {
+        throw new JournalException.Damaged(plain.getMessage() + ". " + objection.get(), found);
+      }
+      damage.note(plain);
+      notOpened = plain;
+    }
+    isConverting = false;
+    return opening != null;
   }
 
   /** Returns whether the node has ended, or waits in {@link #close} for work on the files. */
@@ -225,10 +248,8 @@ public final class ShardDatabase implements AutoCloseable {
     return new GuardedMachine(this, now, shard, machine, surroundings.hasRealDisk() ? pace : null);
   }
 
-  /** On RocksDB, large values do not slow their neighbours, and so stay in their places. */
   private StateDatabase storageOf(Opening used, int shard) {
-    return new ShardStorage(
-        used.database(), shard, () -> engine.equals(StateOptions.LEVELDB), surroundings::nanoTime);
+    return new ShardStorage(used.database(), shard, surroundings::nanoTime);
   }
 
   /** Returns the opening that is in use; empty while there is none. Does not block. */
@@ -243,21 +264,9 @@ public final class ShardDatabase implements AutoCloseable {
     return reopenings.get();
   }
 
-  /** Returns about how many bytes the due compactions have to write. Reads a file. */
+  /** Returns about how many bytes the due compactions have to write. */
   public long compactionDebtBytes() {
     return inUse().map(now -> now.database().compactionDebtBytes()).orElse(0L);
-  }
-
-  /** Returns about how many bytes the files of all shards have; 0 while that is not known. */
-  long sizeBytes() {
-    try {
-      byte[] end = new ShardKeys(Integer.MAX_VALUE).all();
-      return inUse()
-          .map(now -> now.database().approximateBytes(new ShardKeys(0).all(), end))
-          .orElse(0L);
-    } catch (JournalException closed) {
-      return 0;
-    }
   }
 
   /** See {@link StateDatabase#missingFile}. Damage that is known is left to the repair. */
@@ -390,7 +399,7 @@ public final class ShardDatabase implements AutoCloseable {
     try {
       endOpening();
       surroundings.rebuildStates(
-          directory, DamagedCopies.nextName(directory), prefixes(shards), configuredOptions());
+          directory, DamagedCopies.nextName(directory), prefixes(shards), settings.stateOptions());
       copies = DamagedCopies.in(directory);
       notOpened = null;
       damage.clear();
@@ -408,7 +417,7 @@ public final class ShardDatabase implements AutoCloseable {
   }
 
   private static List<byte[]> prefixes(List<Integer> shards) {
-    return shards.stream().map(shard -> new ShardKeys(shard).all()).toList();
+    return shards.stream().flatMap(shard -> new ShardKeys(shard).prefixes().stream()).toList();
   }
 
   /** Returns whether this node knows of nothing that is wrong with its state of a shard. */
@@ -511,6 +520,8 @@ public final class ShardDatabase implements AutoCloseable {
   private Opening usable() {
     if (isRebuilding) {
       throw new JournalException.Unavailable("the shards' database is being repaired");
+    } else if (isConverting) {
+      throw new JournalException.Unavailable("the shards' database is being converted");
     }
     return openIfNeeded();
   }

@@ -1,5 +1,5 @@
 /**
- * The one LevelDB that holds the shards of a node: opening it, checking it, and replacing it when
+ * The one RocksDB that holds the shards of a node: opening it, checking it, and replacing it when
  * it is damaged.
  */
 @NullMarked

@@ -18,6 +18,9 @@ public final class Durability {
   private long markedIndex;
   private long mark;
 
+  /** Whether the file of a received snapshot waits for the next mark. */
+  private boolean isReplaced;
+
   private Durability(StateDatabase database, long durable) {
     this.database = database;
     this.durable = durable;
@@ -41,6 +44,7 @@ public final class Durability {
   void begin() {
     durable = 0;
     markedIndex = 0;
+    isReplaced = true;
   }
 
   /**
@@ -56,6 +60,10 @@ public final class Durability {
       if (markedIndex == durable && applied > durable) {
         mark = database.mark();
         markedIndex = applied;
+        if (isReplaced) {
+          isReplaced = false;
+          database.hurry(mark);
+        }
       }
       return durable;
     } catch (IOException e) {

@@ -14,9 +14,7 @@ import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * The state machine of a shard's group. Its state lies in a database that all shards of the node
@@ -26,11 +24,6 @@ import java.util.concurrent.locks.LockSupport;
  * then it is in memory and in the group's log, which is kept from the last durable index on.
  */
 public final class ShardMachine implements DiskStateMachine<Command, Query, Reply> {
-  /**
-   * Leaders pause between their frames, but other nodes' leaders do not know this disk. So if the
-   * writers are further ahead than this, the machine itself waits.
-   */
-  private static final Duration MAX_AHEAD = Duration.ofSeconds(1);
 
   private final StateDatabase database;
   private final ShardParts parts;
@@ -165,7 +158,6 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       parts.purge.step(this::write);
     }
     parts.filters.step();
-    waitIfFarAhead();
     publishStatus();
     return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!hasSpaceToFree())).build();
   }
@@ -175,9 +167,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     ReplicaStatus status = parts.loading.load(step, this::write);
     writeIfLarge();
     publishStatus();
-    return Reply.newBuilder()
-        .setReplicaStatus(status.toBuilder().setPauseMillis((int) writePause().toMillis()))
-        .build();
+    return Reply.newBuilder().setReplicaStatus(status).build();
   }
 
   private Optional<Reply> answerFromViews(Query query) {
@@ -205,17 +195,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private void writeIfLarge() {
     if (parts.overlay.bytes() >= memory.unwrittenBytes()) {
       write();
-      waitIfFarAhead();
     }
-  }
-
-  @Override
-  public Duration writePause() {
-    return database.writePause();
-  }
-
-  private void waitIfFarAhead() {
-    LockSupport.parkNanos(writePause().minus(MAX_AHEAD).toNanos());
   }
 
   private void announceChanges() {

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
 /**
@@ -144,7 +143,7 @@ public final class Transfer {
       return batch;
     }
     database.write(batch);
-    LockSupport.parkNanos(database.writePause().toNanos());
+
     return new Changes();
   }
 }

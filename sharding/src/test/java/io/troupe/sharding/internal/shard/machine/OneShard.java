@@ -1,7 +1,8 @@
 package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.persistence.database.StateDatabase;
-import io.troupe.sharding.TestEngine;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
@@ -60,7 +61,7 @@ public final class OneShard implements AutoCloseable {
     this.cacheBytes = cacheBytes;
     this.directory = directory;
     this.number = number;
-    this.database = StateDatabase.open(directory, TestEngine.USUAL.options(WRITE_BUFFER_BYTES));
+    this.database = StateDirectory.open(directory, StateOptions.ofBuffer(WRITE_BUFFER_BYTES));
     this.durability = Durability.atOpening(database, number);
     this.machine = newMachine();
   }
@@ -76,7 +77,7 @@ public final class OneShard implements AutoCloseable {
   }
 
   private StateDatabase storageOn(StateDatabase stored) {
-    return new ShardStorage(stored, number, () -> true, () -> 0);
+    return new ShardStorage(stored, number, () -> 0);
   }
 
   /** Starts the machine anew, as a replica does whose journal has failed. */
@@ -207,7 +208,7 @@ public final class OneShard implements AutoCloseable {
   /** Starts anew with what LevelDB had in files. */
   void reopen() throws IOException {
     database.close();
-    database = StateDatabase.open(directory, TestEngine.USUAL.options(WRITE_BUFFER_BYTES));
+    database = StateDirectory.open(directory, StateOptions.ofBuffer(WRITE_BUFFER_BYTES));
     durability = Durability.atOpening(database, number);
     machine = newMachine();
   }

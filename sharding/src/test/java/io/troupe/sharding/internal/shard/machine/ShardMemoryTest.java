@@ -3,7 +3,8 @@ package io.troupe.sharding.internal.shard.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.database.StateDatabase;
-import io.troupe.sharding.TestEngine;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,8 +27,7 @@ class ShardMemoryTest {
   @Test
   void the_cache_is_divided_among_the_shards_that_a_node_holds(@TempDir Path directory)
       throws IOException {
-    try (StateDatabase database =
-        StateDatabase.open(directory, TestEngine.USUAL.options(1 << 20))) {
+    try (StateDatabase database = StateDirectory.open(directory, StateOptions.ofBuffer(1 << 20))) {
       start(database, 1);
       start(database, 2);
       ShardMachine restarted = start(database, 2);

@@ -6,6 +6,7 @@ import io.troupe.actors.FrozenState;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.File;
 import java.io.IOException;
@@ -51,8 +52,7 @@ class TransferTest {
   }
 
   private StateDatabase open(String name) throws IOException {
-    return StateDatabase.open(
-        directory.resolve(name), new StateOptions("rocksdb", true, 2 << 20, 32 << 20));
+    return StateDirectory.open(directory.resolve(name), StateOptions.ofBuffer(2 << 20));
   }
 
   private static FrozenState filled(StateDatabase database) {

@@ -2,7 +2,8 @@ package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.fuzz.Decoder;
 import io.troupe.fuzz.Inputs;
-import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -24,7 +25,8 @@ public final class ShardSnapshotDecoder implements Decoder {
       this.transfer =
           new Transfer(
               new ShardKeys(0),
-              StateDatabase.open(Inputs.newDirectory(), true, WRITE_BUFFER_BYTES));
+              StateDirectory.open(
+                  Inputs.newDirectory(), StateOptions.ofBuffer(WRITE_BUFFER_BYTES)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

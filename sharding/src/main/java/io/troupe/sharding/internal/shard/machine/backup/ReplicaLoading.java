@@ -82,6 +82,7 @@ final class ReplicaLoading {
         write.run();
         mark = database.mark();
         isMarked = true;
+        database.hurry(mark);
       }
       return database.isDurable(mark);
     } catch (IOException e) {

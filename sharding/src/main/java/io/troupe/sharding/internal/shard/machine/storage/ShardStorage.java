@@ -4,90 +4,113 @@ import io.troupe.persistence.database.SortedEntries;
 import io.troupe.persistence.database.StateDatabase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The node's database as one machine of a shard sees it: with {@link LargeValues} in their places,
- * and with scans that use {@link SparseRanges} and end with the shard. Nothing else may write to
- * the shard meanwhile. Not thread-safe, but any thread may read what is frozen.
+ * The node's database as one machine of a shard sees it. A scan ends with the prefix in which it
+ * begins, of the two in {@link ShardKeys#prefixes}, and one of rows uses {@link SparseRanges}.
+ * Nothing else may write to the shard meanwhile. Not thread-safe, but any thread may read what is
+ * frozen.
  */
 public final class ShardStorage implements StateDatabase {
   private final StateDatabase database;
-  private final byte[] shardPrefix;
-  private final byte[] behindShard;
-  private final LargeValues largeValues;
+  private final byte[] rows;
+  private final byte[] blocks;
   private final SparseRanges sparseRanges;
 
   /**
-   * @param setsLargeValuesApart is asked for each large value that is written
    * @param clock in nanoseconds
    */
-  public ShardStorage(
-      StateDatabase database, int shard, BooleanSupplier setsLargeValuesApart, LongSupplier clock) {
+  public ShardStorage(StateDatabase database, int shard, LongSupplier clock) {
     ShardKeys keys = new ShardKeys(shard);
     this.database = database;
-    this.shardPrefix = keys.all();
-    this.behindShard = new ShardKeys(shard + 1).all();
-    this.largeValues = new LargeValues(keys, database, setsLargeValuesApart);
+    this.rows = keys.all();
+    this.blocks = keys.allBlocks();
     this.sparseRanges = new SparseRanges(database, clock, (key, value) -> false);
   }
 
   @Override
   public void write(Changes changes) {
-    sparseRanges.written(largeValues.write(changes));
+    database.write(changes);
+    sparseRanges.written(changes);
   }
 
-  /** Takes only the range of the whole shard. */
+  /** Takes only the whole range of one of the shard's prefixes. */
   @Override
   public void replace(byte[] from, byte[] to, SortedEntries entries) throws IOException {
-    if (!Arrays.equals(from, shardPrefix) || !Arrays.equals(to, behindShard)) {
-      throw new IllegalArgumentException("only a whole shard can be replaced");
+    if (!Arrays.equals(from, prefixOf(from)) || !Arrays.equals(to, ShardKeys.afterAllWith(from))) {
+      throw new IllegalArgumentException("only all rows or all blocks of a shard can be replaced");
     }
     try {
-      largeValues.replaceAll(behindShard, entries);
+      database.replace(from, to, entries);
     } finally {
       sparseRanges.forget();
     }
   }
 
+  private byte[] prefixOf(byte[] key) {
+    return ShardKeys.hasPrefix(key, blocks) ? blocks : rows;
+  }
+
   @Override
   public Optional<ByteBuffer> get(byte[] key) {
-    return database.get(key).map(stored -> largeValues.resolve(key, stored));
+    return database.get(key);
   }
 
   @Override
   public void getAll(List<byte[]> keys, Visitor visitor) {
-    database.getAll(keys, (key, stored) -> visitor.visit(key, largeValues.resolve(key, stored)));
+    database.getAll(keys, visitor);
   }
 
   @Override
   public void scan(byte[] from, Visitor visitor) {
-    scan(from, shardPrefix, visitor);
+    scan(from, prefixOf(from), visitor);
   }
 
   @Override
   public void scan(byte[] from, byte[] prefix, Visitor visitor) {
-    sparseRanges.scan(
-        from,
-        prefix,
-        (key, stored) ->
-            largeValues.isOrdinary(key) && visitor.visit(key, largeValues.resolve(key, stored)));
+    if (ShardKeys.hasPrefix(from, blocks)) {
+      database.scan(from, prefix, visitor);
+    } else {
+      sparseRanges.scan(from, prefix, visitor);
+    }
+  }
+
+  @Override
+  public void seekEach(byte[] first, Seeker seeker) {
+    database.seekEach(first, within(prefixOf(first), seeker));
+  }
+
+  private static Seeker within(byte[] prefix, Seeker seeker) {
+    return (key, value) ->
+        ShardKeys.hasPrefix(key, prefix) ? seeker.visit(key, value) : Optional.empty();
   }
 
   @Override
   public Frozen freeze() {
-    return largeValues.resolving(database.freeze());
-  }
+    Frozen all = database.freeze();
+    return new Frozen() {
+      @Override
+      public void scan(byte[] from, Visitor visitor) {
+        byte[] prefix = prefixOf(from);
+        all.scan(
+            from, (key, value) -> ShardKeys.hasPrefix(key, prefix) && visitor.visit(key, value));
+      }
 
-  @Override
-  public Duration writePause() {
-    return database.writePause();
+      @Override
+      public void seekEach(byte[] first, Seeker seeker) {
+        all.seekEach(first, within(prefixOf(first), seeker));
+      }
+
+      @Override
+      public void close() {
+        all.close();
+      }
+    };
   }
 
   @Override
@@ -128,6 +151,11 @@ public final class ShardStorage implements StateDatabase {
   @Override
   public boolean isDurable(long mark) throws IOException {
     return database.isDurable(mark);
+  }
+
+  @Override
+  public void hurry(long mark) {
+    database.hurry(mark);
   }
 
   @Override

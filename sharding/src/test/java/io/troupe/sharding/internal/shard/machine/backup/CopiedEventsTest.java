@@ -51,7 +51,7 @@ class CopiedEventsTest {
 
   CopiedEventsTest(@TempDir Path directory) throws IOException {
     this.directory = directory;
-    this.store = new MachineStore(directory, 2, /* useNative= */ true, 1);
+    this.store = new MachineStore(directory, 2, 1);
     List<String> ids =
         IntStream.range(0, 50)
             .mapToObj(String::valueOf)
@@ -124,7 +124,7 @@ class CopiedEventsTest {
     Manifest increment = store.backUp(target, /* isFull= */ false, TIME, random);
 
     assertThat(store.keysOfKind('e')).isEqualTo(2);
-    try (MachineStore restored = new MachineStore(directory, 3, /* useNative= */ false, 2)) {
+    try (MachineStore restored = new MachineStore(directory, 3, 2)) {
       BackupChoice choice = BackupChoice.withId(Manifests.describe(increment).id());
       assertThat(restored.restore(target, choice, TIME, progress -> {}))
           .isInstanceOf(AdminResult.Done.class);

@@ -81,8 +81,8 @@ class LoadingTest {
   LoadingTest(@TempDir Path directory) throws IOException {
     this.backups = directory.resolve("backups");
     this.target = Targets.open(backups.toUri());
-    this.old = new MachineStore(directory, 2, true, 1);
-    this.fresh = new MachineStore(directory, 3, true, 2);
+    this.old = new MachineStore(directory, 2, 1);
+    this.fresh = new MachineStore(directory, 3, 2);
     for (int id = 0; id < 10; id++) {
       old.write("a|" + id, WRITER.append("a|" + id, 1, 2, "red"));
     }

@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.FrozenState;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.NewestChain;
@@ -105,13 +106,11 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   private boolean loadsBesideLog;
   private int loadsUntilFailure = -1;
 
-  MachineStore(Path directory, int shards, boolean useNative, long founded) throws IOException {
+  MachineStore(Path directory, int shards, long founded) throws IOException {
     this.keys = KeySpace.of(shards);
     this.founded = founded;
     this.database =
-        StateDatabase.open(
-            directory.resolve("store-" + founded),
-            (useNative ? TestEngine.USUAL : TestEngine.JAVA).options(1 << 20));
+        StateDirectory.open(directory.resolve("store-" + founded), StateOptions.ofBuffer(1 << 20));
     for (int shard = 0; shard < shards; shard++) {
       links.add(new ReplicaLink(new LargeItems(64 << 20), new OffsetClock(() -> 0), () -> 0));
       machines.add(newMachine(shard));
@@ -122,7 +121,7 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   private ShardMachine newMachine(int shard) {
     AtomicLong nanos = new AtomicLong();
     return new ShardMachine(
-        new ShardStorage(database, shard, () -> true, () -> nanos.addAndGet(1_000_000)),
+        new ShardStorage(database, shard, () -> nanos.addAndGet(1_000_000)),
         shard,
         shards(),
         Durability.atOpening(database, shard),

@@ -54,8 +54,8 @@ class ReplicaLoadingTest {
   private final MachineStore other;
 
   ReplicaLoadingTest(@TempDir Path directory) throws IOException {
-    one = new MachineStore(directory, 2, /* useNative= */ true, 1);
-    other = new MachineStore(directory, 2, /* useNative= */ true, 2);
+    one = new MachineStore(directory, 2, 1);
+    other = new MachineStore(directory, 2, 2);
     List.of(one, other).forEach(it -> log(it, step().setBegin("1-1.0").setIsBesideLog(true)));
   }
 

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
 /**
@@ -73,11 +73,11 @@ class RoundTripTest {
   private boolean loadsBesideLog;
 
   @ParameterizedTest
-  @CsvSource({"true, true", "true, false", "false, true"})
+  @ValueSource(booleans = {true, false})
   void each_backup_comes_back_with_another_number_of_shards_also_from_a_restored_store(
-      boolean useNative, boolean besideLog) throws IOException {
+      boolean besideLog) throws IOException {
     loadsBesideLog = besideLog;
-    run(Long.getLong("seed", 1), useNative, 2);
+    run(Long.getLong("seed", 1), 2);
   }
 
   @RepeatedTest(10)
@@ -85,14 +85,14 @@ class RoundTripTest {
   void so_it_does_for_many_seeds_and_generations(RepetitionInfo repetition) throws IOException {
     long seed = Long.getLong("seed", 1) + repetition.getCurrentRepetition() - 1;
     loadsBesideLog = seed % 3 != 0;
-    run(seed, seed % 2 == 0, 4);
+    run(seed, 4);
   }
 
-  private void run(long seed, boolean useNative, int generations) throws IOException {
+  private void run(long seed, int generations) throws IOException {
     System.out.println("seed " + seed);
     random = new Random(seed);
     BackupTarget target = Targets.open(directory.resolve("backups").toUri());
-    MachineStore store = newStore(useNative);
+    MachineStore store = newStore();
     try {
       for (int id = 0; id < 5; id++) { // a release stored states without offsets
         store.apply(
@@ -113,7 +113,7 @@ class RoundTripTest {
         long passed = store.passed();
         Manifest chosen = List.copyOf(views.keySet()).get(random.nextInt(views.size()));
         store.close();
-        store = newStore(random.nextBoolean() == useNative);
+        store = newStore();
         store.loadBesideLog(loadsBesideLog);
         restoreWithInterruptions(store, target, chosen);
 
@@ -202,9 +202,8 @@ class RoundTripTest {
             entity.state().getRevision() > 0 ? List.of(entity.state().toByteString()) : List.of());
   }
 
-  private MachineStore newStore(boolean useNative) throws IOException {
-    return new MachineStore(
-        directory, SHARDS.get(random.nextInt(SHARDS.size())), useNative, ++stores);
+  private MachineStore newStore() throws IOException {
+    return new MachineStore(directory, SHARDS.get(random.nextInt(SHARDS.size())), ++stores);
   }
 
   /** Any node's clock may be an hour off. */

@@ -90,7 +90,7 @@ class RowsRoundTripTest {
   }
 
   private MachineStore newStore(int shards) throws IOException {
-    stores.add(new MachineStore(directory, shards, random.nextBoolean(), stores.size() + 1));
+    stores.add(new MachineStore(directory, shards, stores.size() + 1));
     return stores.get(stores.size() - 1);
   }
 

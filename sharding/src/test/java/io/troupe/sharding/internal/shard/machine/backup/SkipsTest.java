@@ -45,7 +45,7 @@ class SkipsTest {
 
   SkipsTest(@TempDir Path directory) throws IOException {
     this.directory = directory;
-    this.store = new MachineStore(directory, 2, /* useNative= */ true, stores);
+    this.store = new MachineStore(directory, 2, stores);
   }
 
   @AfterEach
@@ -167,7 +167,7 @@ class SkipsTest {
 
   private Manifest backUpAndRestore(BackupTarget target, boolean isFull) throws IOException {
     Manifest backup = store.backUp(target, isFull, TIME + ++stores * 1_000L, random);
-    try (MachineStore restored = new MachineStore(directory, 3, /* useNative= */ false, stores)) {
+    try (MachineStore restored = new MachineStore(directory, 3, stores)) {
       BackupChoice choice = BackupChoice.withId(Manifests.describe(backup).id());
       assertThat(restored.restore(target, choice, TIME, _ -> {}))
           .isInstanceOf(AdminResult.Done.class);

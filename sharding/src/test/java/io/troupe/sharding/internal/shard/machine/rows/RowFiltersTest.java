@@ -3,7 +3,8 @@ package io.troupe.sharding.internal.shard.machine.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.database.StateDatabase;
-import io.troupe.sharding.TestEngine;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import io.troupe.sharding.internal.shard.machine.storage.KeySource;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
@@ -25,8 +26,7 @@ class RowFiltersTest {
       throws IOException {
     long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
-    try (StateDatabase database =
-        StateDatabase.open(directory, TestEngine.USUAL.options(8 << 20))) {
+    try (StateDatabase database = StateDirectory.open(directory, StateOptions.ofBuffer(8 << 20))) {
       Overlay overlay = new Overlay(database);
       FilterMemory memory = new FilterMemory(maxBytes);
       RowFilters filters = new RowFilters(database, overlay, memory);

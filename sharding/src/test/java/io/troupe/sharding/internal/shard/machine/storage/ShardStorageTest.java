@@ -1,18 +1,15 @@
 package io.troupe.sharding.internal.shard.machine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.management.ThreadMXBean;
-import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.SortedEntries;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.persistence.database.StateDatabase.Visitor;
-import io.troupe.sharding.TestEngine;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.state.StateDirectory;
 import java.io.IOException;
-import java.io.InputStream;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +48,7 @@ class ShardStorageTest {
   }
 
   private StateDatabase open() throws IOException {
-    return StateDatabase.open(directory, TestEngine.USUAL.options(4 << 20));
+    return StateDirectory.open(directory, StateOptions.ofBuffer(4 << 20));
   }
 
   /** Returns up to so many entries of a scan, each as its key and the hash of its value. */
@@ -75,7 +72,7 @@ class ShardStorageTest {
 
   @ParameterizedTest
   @ValueSource(ints = {5, 60, 400})
-  void it_reads_like_a_map_whatever_is_slow_or_set_apart(int numbers) throws IOException {
+  void it_reads_like_a_map_whatever_is_slow(int numbers) throws IOException {
     long seed = Long.getLong("seed", 1);
     System.out.println("seed " + seed);
     Random random = new Random(seed);
@@ -87,7 +84,7 @@ class ShardStorageTest {
       byte[] ofNextShard = new ShardKeys(8).applied();
       database.write(new Changes().put(ofNextShard, SMALL));
       for (int life = 0; life < 3; life++) {
-        ShardStorage storage = new ShardStorage(database, 7, random::nextBoolean, clock);
+        ShardStorage storage = new ShardStorage(database, 7, clock);
         List<String> before = expected(model, KEYS.all(), Integer.MAX_VALUE);
         try (Frozen frozen = storage.freeze()) {
           for (int step = 0; step < 400; step++) {
@@ -104,7 +101,7 @@ class ShardStorageTest {
         }
       }
 
-      ShardStorage storage = new ShardStorage(database, 7, () -> false, clock);
+      ShardStorage storage = new ShardStorage(database, 7, clock);
       storage.scan(
           KEYS.all(),
           (key, value) -> {
@@ -122,7 +119,7 @@ class ShardStorageTest {
     for (int left = random.nextInt(6); left > 0; left--) {
       byte[] key = keys.get();
       if (random.nextBoolean()) {
-        byte[] value = new byte[random.nextInt(8) == 0 ? LargeValues.MIN_BYTES : random.nextInt(4)];
+        byte[] value = new byte[random.nextInt(4)];
         random.nextBytes(value);
         changes.put(key, value);
         model.put(key, value);
@@ -135,61 +132,27 @@ class ShardStorageTest {
   }
 
   @Test
-  void a_large_value_lies_in_its_place_until_it_may_lie_as_in_the_golden_file() throws IOException {
-    byte[] large = new byte[LargeValues.MIN_BYTES];
-    try (StateDatabase database = open();
-        InputStream golden = getClass().getResourceAsStream("/golden/large-value.txt")) {
-      new ShardStorage(database, 7, () -> false, () -> 0)
-          .write(new Changes().put(key('d', 1), large));
-      assertThat(listing(database)).isEqualTo("000000076400000001 16384 bytes\n");
+  void rows_and_blocks_are_read_and_replaced_each_for_itself() throws IOException {
+    byte[] blocks = KEYS.allBlocks();
+    byte[] block = ShardKeys.numbered(blocks, 1);
+    try (StateDatabase database = open()) {
+      database.write(new Changes().put(ShardKeys.numbered(new ShardKeys(8).allBlocks(), 1), SMALL));
+      ShardStorage storage = new ShardStorage(database, 7, () -> 0);
+      storage.write(
+          new Changes().put(key('d', 1), SMALL).put(ShardKeys.numbered(blocks, 2), SMALL));
 
-      ShardStorage storage = new ShardStorage(database, 7, () -> true, () -> 0);
-      storage.write(new Changes().put(key('d', 1), large));
-      assertThat(golden).hasContent(listing(database));
+      storage.replace(blocks, ShardKeys.afterAllWith(blocks), it -> it.accept(block, SMALL));
 
-      database.write(new Changes().delete(HexFormat.of().parseHex("00000007f1640000000101")));
-      assertThatThrownBy(() -> storage.get(key('d', 1)))
-          .isInstanceOf(JournalException.Damaged.class);
-    }
-  }
-
-  private static String listing(StateDatabase database) {
-    StringBuilder lines = new StringBuilder();
-    database.scan(
-        KEYS.all(),
-        (key, value) -> {
-          byte[] bytes = new byte[value.remaining()];
-          value.get(bytes);
-          boolean isZero = Arrays.equals(bytes, new byte[bytes.length]);
-          lines.append(HexFormat.of().formatHex(key)).append(' ');
-          lines.append(isZero ? bytes.length + " bytes" : HexFormat.of().formatHex(bytes));
-          lines.append('\n');
-          return true;
-        });
-    return lines.toString();
-  }
-
-  /** The Java engine has the tables of the native one, and allocates each block that it reads. */
-  @Test
-  void a_small_read_reads_no_block_of_a_large_value() throws IOException {
-    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    try (StateDatabase database = StateDatabase.open(directory, TestEngine.JAVA.options(4 << 20))) {
-      ShardStorage storage = new ShardStorage(database, 7, () -> true, () -> 0);
-      for (int number = 0; number < 12; number++) {
-        storage.write(
-            new Changes()
-                .put(key('p', number), SMALL)
-                .put(key('q', number % 4), new byte[1 << 20]));
+      List<byte[]> found = new ArrayList<>();
+      try (Frozen frozen = storage.freeze()) {
+        for (byte[] prefix : KEYS.prefixes()) {
+          storage.scan(prefix, (key, _) -> found.add(key));
+          frozen.scan(prefix, (key, _) -> found.add(key));
+        }
+        frozen.seekEach(
+            blocks, (key, _) -> Optional.of(ShardKeys.after(key)).filter(_ -> found.add(key)));
       }
-      long bytes = 0;
-      for (int round = 0; round < 2; round++) { // the first loads classes
-        long before = threads.getCurrentThreadAllocatedBytes();
-        assertThat(first(99, it -> storage.scan(prefix('p'), prefix('p'), it))).hasSize(12);
-        assertThat(first(99, it -> storage.scan(prefix('z'), prefix('z'), it))).isEmpty();
-        assertThat(first(99, it -> database.scan(new ShardKeys(8).all(), it))).isEmpty();
-        bytes = threads.getCurrentThreadAllocatedBytes() - before;
-      }
-      assertThat(bytes).isLessThan(500_000);
+      assertThat(found).containsExactly(key('d', 1), key('d', 1), block, block, block);
     }
   }
 
@@ -198,7 +161,7 @@ class ShardStorageTest {
   void the_oldest_page_of_a_queue_passes_each_deleted_key_about_once(int stuck, int waiting)
       throws IOException {
     try (Tombstones database = new Tombstones(open())) {
-      ShardStorage storage = new ShardStorage(database, 7, () -> true, () -> 300 * database.passed);
+      ShardStorage storage = new ShardStorage(database, 7, () -> 300 * database.passed);
       for (int job = 0; job < 6_000; job++) {
         Changes changes = new Changes().put(key('A', job), SMALL);
         storage.write(job - waiting < stuck ? changes : changes.delete(key('A', job - waiting)));
@@ -285,6 +248,11 @@ class ShardStorageTest {
     @Override
     public Optional<ByteBuffer> get(byte[] key) {
       return database.get(key);
+    }
+
+    @Override
+    public void replace(byte[] from, byte[] to, SortedEntries entries) throws IOException {
+      database.replace(from, to, entries);
     }
 
     @Override
