@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * into two. {@link PlantedBugsTest} runs these scenarios too, so a broken rule throws an {@link
  * InvariantViolation}.
  */
-@Tag("ci")
+@Tag("full")
 class RestoreRulesTest extends StoreSteps {
   enum Scenario {
     /** A client writes and reads while the shards are closed. */
