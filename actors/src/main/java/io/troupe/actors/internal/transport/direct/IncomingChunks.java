@@ -128,7 +128,7 @@ final class IncomingChunks extends SimpleChannelInboundHandler<ByteBuf> {
   /** Returns whether {@code into} is full now. */
   private static boolean fill(ByteBuffer into, ByteBuf in) {
     int count = Math.min(into.remaining(), in.readableBytes());
-    in.readBytes(into.array(), into.position(), count);
+    in.readBytes(into.array(), into.arrayOffset() + into.position(), count);
     return !into.position(into.position() + count).hasRemaining();
   }
 }
