@@ -143,7 +143,11 @@ final class Handle implements AutoCloseable {
 
   /** Returns RocksDB's handle of a family. Use it only within a {@link #call}. */
   ColumnFamilyHandle family(Family family) {
-    return families.get(family.ordinal());
+    return families.get(placeOf(family));
+  }
+
+  private static int placeOf(Family family) {
+    return family == Family.ROWS ? 0 : 1;
   }
 
   /** Returns that of the family which has a key. */
@@ -153,7 +157,7 @@ final class Handle implements AutoCloseable {
 
   /** Returns those of the family which has a key, and of the later families. */
   List<ColumnFamilyHandle> familiesFrom(byte[] key) {
-    return families.subList(Family.of(key).ordinal(), families.size());
+    return families.subList(placeOf(Family.of(key)), families.size());
   }
 
   /** Returns those of all families. */

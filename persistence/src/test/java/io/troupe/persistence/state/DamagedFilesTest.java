@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.FileTexts;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.Manifest;
 import io.troupe.persistence.database.StateDatabase;
@@ -14,7 +15,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -133,7 +137,9 @@ class DamagedFilesTest {
       database.write(new Changes().put(other, other));
       Steps.flush(database);
     }
-    Files.delete(Steps.tablesIn(directory).getFirst()); // the rows are merged first
+    List<Path> ofRows = new ArrayList<>(Steps.tablesIn(directory));
+    ofRows.removeAll(FileTexts.filesWith("events", directory)); // a table names its family
+    Files.delete(Collections.max(ofRows, Comparator.comparingLong(it -> it.toFile().length())));
 
     assertThatThrownBy(() -> StateDirectory.verify(directory, Steps.PREFIX))
         .isInstanceOf(JournalException.Damaged.class);

@@ -25,7 +25,7 @@ import troupe.shaded.protobuf.ByteString;
 
 /**
  * The receipts of a shard by the second in which they expire. One key lists a batch of them, so
- * that a receipt costs LevelDB little more than its own key.
+ * that a receipt costs RocksDB little more than its own key.
  */
 final class ExpiryIndex {
   private static final int RECEIPTS_IN_BATCH = 64;

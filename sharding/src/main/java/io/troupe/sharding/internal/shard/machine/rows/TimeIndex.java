@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import troupe.shaded.protobuf.ByteString;
 
 /**
- * Deliveries in the order of a time. Entries mostly leave at the head, where LevelDB would pass
+ * Deliveries in the order of a time. Entries mostly leave at the head, where RocksDB would pass
  * over all their deleted keys at each look. So the first entries are kept in memory too, and the
  * database is read only behind them, in the order of its keys.
  */

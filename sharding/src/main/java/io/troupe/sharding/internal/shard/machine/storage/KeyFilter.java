@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A {@link BloomFilter} of stored keys, in memory. Native LevelDB has none: to find that a key is
- * missing it reads a block of each level, and compacts more.
+ * A {@link BloomFilter} of stored keys, in memory. RocksDB's own filters cost a native call and a
+ * look at each level, and do not help a scan of a prefix.
  *
  * <p>The stored keys are read in steps, between the questions, so that a start does not wait for
  * them. Until all are read, any key may be there. Not thread-safe.

@@ -26,7 +26,7 @@ public record KeysOfView(ShardKeys shard, int number) {
     return of('A', position);
   }
 
-  /** The same row in the reverse order: no bytes. The Java engine cannot scan backwards. */
+  /** The same row in the reverse order: no bytes. A database scans only forwards. */
   public byte[] reversed(byte[] position) {
     return of('B', inverted(position));
   }
