@@ -77,6 +77,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <netty.version>4.2.22.Final</netty.version>
     <tink.version>1.24.0</tink.version>
+    <lz4.version>1.14.1</lz4.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-codec.version>1.23.0</commons-codec.version>
@@ -223,6 +224,11 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
         <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -36,6 +36,10 @@
       <groupId>io.troupe</groupId>
       <artifactId>troupe-actors</artifactId>
     </dependency>
+    <dependency>
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>org.apache.pekko</groupId>

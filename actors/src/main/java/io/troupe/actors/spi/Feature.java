@@ -33,7 +33,10 @@ public enum Feature {
   /** A node stops the entities that have recovered the ids which another node has imported. */
   STOPS_AFTER_IMPORTS,
   /** A shard refuses the writes of a migration's former worker, and lets a worker remove an id. */
-  MIGRATION_FENCE;
+  MIGRATION_FENCE,
+
+  /** The snapshots of shards, and backups, carry events in packed blocks. */
+  EVENT_BLOCKS;
 
   /** Returns whether a level, such as that of a peer or a message, has this feature. */
   public boolean isIn(int level) {

@@ -8,7 +8,7 @@ import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.node.plugins.query.EventQueries;
 import io.troupe.sharding.internal.node.plugins.query.Selection;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.time.Instant;
 import java.util.List;
 import java.util.NoSuchElementException;

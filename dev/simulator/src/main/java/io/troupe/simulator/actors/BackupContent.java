@@ -10,6 +10,9 @@ import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.machine.blocks.EventAddress;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
+import io.troupe.sharding.internal.shard.machine.blocks.Packing;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.simulator.InvariantViolation;
 import java.io.IOException;
@@ -31,6 +34,10 @@ final class BackupContent {
     private final NavigableMap<Long, EventRecord> events = new TreeMap<>();
     private final NavigableMap<Long, Snapshot> snapshots = new TreeMap<>();
     private StateRecord state = StateRecord.getDefaultInstance();
+
+    /** The offsets of the events that a later block must bring, by their sequence numbers. */
+    private final NavigableMap<Long, Long> addresses = new TreeMap<>();
+
     private long highest;
     private long deletedTo;
     private boolean isCut;
@@ -97,6 +104,7 @@ final class BackupContent {
   private void add(BackupRecord record) {
     switch (record.getBodyCase()) {
       case HISTORY -> add(record.getHistory());
+      case BLOCK -> Packing.unpack(record.getBlock().getBlock()).forEach(this::add);
       case SNAPSHOT -> {
         Snapshot snapshot = record.getSnapshot().getSnapshot();
         storedOf(record.getSnapshot().getPersistenceId())
@@ -132,10 +140,28 @@ final class BackupContent {
     stored.isCut = history.getIsCut();
     stored.goneTo = history.hasKeptAfter() ? history.getKeptAfter() : history.getDeletedTo();
     stored.events.headMap(stored.goneTo, true).clear();
-    for (EventRecord event : history.getEventsList()) {
-      if (stored.events.put(event.getEvent().getSequenceNr(), event) != null) {
-        throw new InvariantViolation("I36", "a chain has an event twice: " + event);
+    stored.addresses.headMap(stored.goneTo, true).clear();
+    history.getEventsList().forEach(event -> add(stored, event));
+    for (EventAddress address : EventAddress.decode(history.getAddresses())) {
+      if (stored.addresses.put(address.sequenceNr(), address.offset()) != null) {
+        throw new InvariantViolation("I36", "a chain has an address twice: " + address);
       }
+    }
+  }
+
+  /** No purge would ever find an event that has no address. */
+  private void add(PackedEvent event) {
+    Stored stored = storedOf(event.persistenceId());
+    if (!stored.addresses.remove(event.sequenceNr(), event.offset())) {
+      throw new InvariantViolation(
+          "I36", "a chain has an event without its address: " + event.record());
+    }
+    add(stored, event.record());
+  }
+
+  private static void add(Stored stored, EventRecord event) {
+    if (stored.events.put(event.getEvent().getSequenceNr(), event) != null) {
+      throw new InvariantViolation("I36", "a chain has an event twice: " + event);
     }
   }
 

@@ -4,13 +4,20 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.ring.ShardTable;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.DeliveryLevels;
 import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.sharding.spi.StoreReading;
+import io.troupe.simulator.actors.evidence.StoredEvents;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +29,11 @@ import java.util.stream.Stream;
 
 /** Compares the nodes of a store: their commits, their shard tables and their states. */
 final class ShardChecks {
-  /** The letters of the keys that each replica purges at its own pace: see {@code ShardKeys}. */
-  private static final String OWN_KEYS = "efnotxy";
+  /**
+   * The letters of the keys that each replica packs or purges at its own pace: see {@code
+   * ShardKeys}.
+   */
+  private static final String OWN_KEYS = BlockKeys.KINDS + "fnxy";
 
   private static final int MAX_FRAMES_AT_REST = 100;
 
@@ -93,26 +103,39 @@ final class ShardChecks {
         Map<Character, Integer> hashes = new TreeMap<>();
         for (byte[] key : disk.entries().keySet()) {
           byte[] value = Objects.requireNonNull(disk.entries().get(key));
-          char letter = (char) key[Integer.BYTES];
-          if (SimulatedDamage.shardOf(key) != shard.number() || applied == 0) {
-            continue;
+          for (PackedEvent event : StoredEvents.in(shard.number(), key, value)) {
+            // An event is the same on all disks that still have it.
+            agree(
+                "I20",
+                at,
+                events,
+                event.offset() + " of " + place,
+                event.encodedRecord().hashCode());
           }
-          // A large value may lie apart, and leave a mark that begins with all bits set.
-          boolean isLarge = value.length >= 16 << 10 || (value.length == 17 && value[0] == -1);
-          int hash = Arrays.hashCode(key) ^ (isLarge ? 0 : Arrays.hashCode(value));
-          if (letter == 'e') { // an event is the same on all disks that still have it
-            agree("I20", at, events, Arrays.toString(key) + " of " + place, hash);
-          } else if (letter <= 'z' && OWN_KEYS.indexOf(letter) < 0) {
-            hashes.merge(letter, hash, Integer::sum);
+          char letter = ShardKeys.kindOf(key);
+          if (ShardKeys.hasPrefix(key, new ShardKeys(shard.number()).all())
+              && OWN_KEYS.indexOf(letter) < 0) {
+            hashes.merge(
+                letter,
+                Arrays.hashCode(key)
+                    ^ Arrays.hashCode(letter == 's' ? withoutAddresses(value) : value),
+                Integer::sum);
           }
         }
-
         if (applied > 0) {
           world.countIf(states.containsKey(place), StoreCase.DISKS_COMPARED);
           agree("I20", at, states, place, hashes);
         }
       }
     }
+  }
+
+  private static byte[] withoutAddresses(byte[] stream) {
+    return Overlay.parse(ByteBuffer.wrap(stream), StreamRecord.parser()).toBuilder()
+        .clearAddresses()
+        .clearBeginsAfter()
+        .build()
+        .toByteArray();
   }
 
   /** At rest, each node knows all leaders, and its metrics show nothing that waits. */

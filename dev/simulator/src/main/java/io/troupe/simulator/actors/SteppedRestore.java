@@ -24,12 +24,10 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the real {@link Restore} in the thread of a simulation. A restore blocks, and has a thread
@@ -40,14 +38,14 @@ final class SteppedRestore implements Destination, Replicas {
 
   private final ActorWorld<?> world;
   private final Destination real;
-  private final @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad;
+  private final BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad;
   private int loadsLeft;
 
   private SteppedRestore(
       ActorWorld<?> world,
       Destination real,
       int loads,
-      @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
+      BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
     this.beforeReplicaLoad = beforeReplicaLoad;
     this.world = world;
     this.real = real;
@@ -55,35 +53,26 @@ final class SteppedRestore implements Destination, Replicas {
   }
 
   /**
-   * Restores the newest complete backup of a target through one node and the logs. Returns whether
-   * the restore is done.
+   * Restores the newest complete backup of a target through one node. Returns whether the restore
+   * is done.
    *
    * @param loads the restore is given up if it needs more steps of loading than these
    */
   static boolean run(ActorWorld<?> world, NodeProcess at, URI source, int loads) {
-    return run(world, at, source, loads, null);
+    return run(world, at, source, loads, (_, _) -> {});
   }
 
   /**
-   * Does the same beside the logs.
+   * Does the same.
    *
    * @param beforeReplicaLoad gets each step for a replica with its shard, and may bring a fault
    */
-  static boolean runBesideLog(
+  static boolean run(
       ActorWorld<?> world,
       NodeProcess at,
       URI source,
       int loads,
       BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
-    return run(world, at, source, loads, beforeReplicaLoad);
-  }
-
-  private static boolean run(
-      ActorWorld<?> world,
-      NodeProcess at,
-      URI source,
-      int loads,
-      @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
     ShardAccess access = StoreNode.get(at.system()).shards();
     beginStore(world, at);
     world.await(at.node() + " knows no shards", () -> access.placedNow().isPresent());
@@ -160,11 +149,6 @@ final class SteppedRestore implements Destination, Replicas {
   }
 
   @Override
-  public long minBytesBesideLog() {
-    return beforeReplicaLoad == null ? Long.MAX_VALUE : 0;
-  }
-
-  @Override
   public Replicas replicas() {
     return this;
   }
@@ -182,7 +166,7 @@ final class SteppedRestore implements Destination, Replicas {
   @Override
   public CompletionStage<ReplicaStatus> load(NodeId node, int shard, ReplicaLoad step) {
     countLoad();
-    Objects.requireNonNull(beforeReplicaLoad).accept(shard, step);
+    beforeReplicaLoad.accept(shard, step);
     return answered(world, real.replicas().load(node, shard, step));
   }
 }

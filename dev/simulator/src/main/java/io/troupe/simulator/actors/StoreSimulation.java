@@ -231,18 +231,12 @@ class StoreSimulation extends OutageWorld {
     settle();
   }
 
-  /**
-   * Beside the log, each replica has steps of its own, and another node may lose its power before
-   * one of them.
-   */
-  private boolean restore(NodeProcess at, URI source, int loads, boolean isBesideLog) {
-    if (!isBesideLog) {
-      return SteppedRestore.run(this, at, source, loads);
-    }
+  /** Each replica has steps of its own, and another node may lose its power before one of them. */
+  private boolean restore(NodeProcess at, URI source, int loads) {
     RandomGenerator choice = stream("faults of a restore " + loads);
     ActorNode<?> victim = anyNode(choice);
     int[] stepsToFault = {victim.id().equals(at.node()) ? -1 : choice.nextInt(40)};
-    return SteppedRestore.runBesideLog(
+    return SteppedRestore.run(
         this,
         at,
         source,
@@ -282,15 +276,15 @@ class StoreSimulation extends OutageWorld {
     model.restored(content);
     workloads.forEach(it -> it.restored(backupNanos));
     NodeProcess first = anyProcess(choice);
-    boolean isBesideLog = stream("restore beside the log").nextBoolean();
-    if (!restore(first, target, choice.nextInt(4 * shards), isBesideLog)) {
+
+    if (!restore(first, target, choice.nextInt(4 * shards))) {
       count(StoreCase.RESTORE_RESUMED);
       if (choice.nextBoolean()) {
         kill(node(first.node()));
       }
       pass(Duration.ofSeconds(2)); // the calls that are loaded so far must wait
       node(first.node()).restart();
-      restore(anyProcess(choice), target, Integer.MAX_VALUE, isBesideLog);
+      restore(anyProcess(choice), target, Integer.MAX_VALUE);
     }
     backups.requireState("the restored backup", content, evidence.store().restored());
     countIf(

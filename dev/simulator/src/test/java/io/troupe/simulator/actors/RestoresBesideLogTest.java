@@ -131,8 +131,7 @@ class RestoresBesideLogTest extends StoreSteps {
   void another_node_goes_on_after_all_have_lost_power_and_nothing_is_lost_after_the_end(
       int seconds) {
     assertThat(
-            SteppedRestore.runBesideLog(
-                world, process(0), directory.toUri(), HALFWAY, (shard, step) -> {}))
+            SteppedRestore.run(world, process(0), directory.toUri(), HALFWAY, (shard, step) -> {}))
         .isFalse();
     world.pass(Duration.ofSeconds(seconds));
     world.restartAll(Loss.EVERYTHING);
@@ -206,7 +205,7 @@ class RestoresBesideLogTest extends StoreSteps {
 
   private void restore(int node, Runnable beforeStep) {
     assertThat(
-            SteppedRestore.runBesideLog(
+            SteppedRestore.run(
                 world,
                 process(node),
                 directory.toUri(),

@@ -236,7 +236,7 @@ class RestoreTest {
       assertThat(get(first)).isInstanceOf(AdminResult.Unknown.class);
       awaitProblem(cluster, "node-3", "if that was interrupted");
       Shard any = get(StoreNode.get(cluster.system("node-3")).shards().placed()).all().get(0);
-      assertThat(get(any.loadStatus()).getIsBesideLog()).isEqualTo(entities > 32_000);
+      assertThat(get(any.loadStatus()).getIsBesideLog()).isTrue();
 
       List<String> steps = new CopyOnWriteArrayList<>();
       done(admin(cluster, "node-3").restore(target, progress -> steps.add(progress.step())));

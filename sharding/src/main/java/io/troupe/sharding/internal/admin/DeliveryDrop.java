@@ -10,7 +10,7 @@ import io.troupe.sharding.internal.proto.rows.DropDelivery;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
 import io.troupe.sharding.internal.shard.machine.rows.CallKinds;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;

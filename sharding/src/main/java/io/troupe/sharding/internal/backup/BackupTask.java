@@ -170,11 +170,14 @@ final class BackupTask {
     Cut cut = from.cut();
     BackupWriter writer =
         BackupWriter.increment(order.target(), order.parent().orElseThrow(), from.random());
+    if (cut.hasBlocks()) {
+      writer.useBlocks();
+    }
     writer.carryAuditKey(order.auditKey());
     order.listener().beforeCopy(writer, from.bases(), from.bases());
     List<Cut.Pages> pages =
         IntStream.range(0, cut.shards())
-            .mapToObj(shard -> cut.increment(shard, Cut.baseOf(base, shard)))
+            .mapToObj(shard -> cut.increment(shard, Cut.baseOf(base, shard), writer.hasBlocks()))
             .toList();
     PageCopy copy = new PageCopy(from, writer, order.job(), settings.uploadsAtOnce(), steps);
     return copy.abandonIfFailed(

@@ -180,13 +180,17 @@ final class FullBackup {
           after != null
               ? BackupWriter.after(order.target(), after, from.random())
               : BackupWriter.full(order.target(), order.store(), from.random());
+      if (after == null && cut.hasBlocks()) {
+        writer.useBlocks();
+      }
       writer.carryAuditKey(order.auditKey());
       this.copy = new PageCopy(from, writer, order.job(), settings.uploadsAtOnce(), steps);
       for (int number = 0; number < cut.shards(); number++) {
         ShardCopy shard = before.get(number);
         long lastOffset = shard.hasBase() ? shard.getPassedOffset() : Long.MAX_VALUE;
         if (shard.hasNext()) {
-          records.put(number, cut.recordsFrom(number, shard.getNext(), lastOffset));
+          records.put(
+              number, cut.recordsFrom(number, shard.getNext(), lastOffset, writer.hasBlocks()));
         }
       }
     }
@@ -245,7 +249,9 @@ final class FullBackup {
 
     private CompletionStage<Boolean> addChanges() {
       List<Cut.Pages> changes =
-          begunEarlier().mapToObj(it -> cut.changes(it, before.get(it).getBase())).toList();
+          begunEarlier()
+              .mapToObj(it -> cut.changes(it, before.get(it).getBase(), writer.hasBlocks()))
+              .toList();
       if (changes.isEmpty()) {
         return completedStage(true);
       }

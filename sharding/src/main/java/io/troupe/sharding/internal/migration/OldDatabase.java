@@ -17,7 +17,7 @@ import io.troupe.sharding.internal.node.job.Blocking;
 import io.troupe.sharding.internal.node.job.Refusal;
 import io.troupe.sharding.internal.node.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.proto.migration.MigrationSource;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

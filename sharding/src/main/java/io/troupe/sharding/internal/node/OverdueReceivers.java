@@ -5,7 +5,7 @@ import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.ReplicatedGroup;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DiskSpace;
 import io.troupe.sharding.internal.base.ProtobufCodec;
@@ -60,6 +61,7 @@ record ShardGroups(
             host.surroundings()::limit);
     for (int number = 0; number < count; number++) {
       ReplicaLink link = new ReplicaLink(largeItems, shared.offsetClock(), shared.clock());
+      link.sendBlocksIf(() -> shared.compatibility().supports(Feature.EVENT_BLOCKS));
       LocalReplica<Command, Query, Reply> replica =
           LocalReplica.open(
               host,

@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors.evidence;
 
-import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.PromiseMessage;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.HashMap;
@@ -36,8 +35,11 @@ public final class OffsetPromises {
   }
 
   void committed(Commit commit) {
-    for (Change change : commit.changesOf('e')) {
-      change.after(EventRecord.parser()).ifPresent(it -> given(commit, it.getOffset()));
+    for (Change change : commit.changes()) {
+      if (change.after() != null) {
+        StoredEvents.in(commit.shard(), change.key(), change.after())
+            .forEach(it -> given(commit, it.offset()));
+      }
     }
     for (Change change : commit.changesOf('d')) {
       change.after(StateRecord.parser()).ifPresent(it -> given(commit, it.getOffset()));

@@ -18,9 +18,11 @@ final class ReferenceDatabase implements StateDatabase {
   private final NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
   private List<Change> changes = new ArrayList<>();
 
-  /** Returns the letter that tells the kind of a key: see {@link ShardKeys}. */
+  /**
+   * Returns the letter that tells the kind of a key: see {@link ShardKeys}. A block has {@code #}.
+   */
   static char kindOf(byte[] key) {
-    return (char) key[Integer.BYTES];
+    return key[0] < 0 ? '#' : (char) key[Integer.BYTES];
   }
 
   /** Returns the entries as they are now. Later changes do not reach the result. */

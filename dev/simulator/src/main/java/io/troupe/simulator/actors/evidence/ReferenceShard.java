@@ -55,13 +55,19 @@ final class ReferenceShard {
     for (ByteBuffer bytes : FrameCommands.of(frame)) {
       Command command = Overlay.parse(bytes, Command.parser());
       if (command.getRequest().getCommand().getLoad().hasAdopt()) {
-        loads.forEach(machine::load);
+        loads.forEach(this::load);
         loads.clear();
       }
       Reply reply = machine.apply(command, index);
       machine.commit(index++);
       machine.durableIndex();
       watcher.accept(new Commit(number, command, reply, database.takeChanges()));
+    }
+  }
+
+  private void load(ReplicaLoad step) {
+    while (machine.load(step).getReplicaStatus().getIsPacking()) {
+      // Each call packs some events.
     }
   }
 

@@ -9,20 +9,23 @@ import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
-import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.shard.machine.backup.WorkerTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.simulator.InvariantViolation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The entries of a shard at one moment, read without the code that takes backups. */
 record ShardState(int shard, NavigableMap<byte[], byte[]> entries) {
@@ -31,20 +34,30 @@ record ShardState(int shard, NavigableMap<byte[], byte[]> entries) {
    * counts and views, which a restore makes anew; and what concerns only this cluster. The entities
    * that are left out of views are not compared.
    */
-  private static final String WITHOUT_RECORD = "e" + "ABCDEMNPVXYijknopt" + "HLOQTUabcfghlmuvwxyz";
+  private static final String WITHOUT_RECORD =
+      "#F" + "ABCDEGIJMNPVXYijknp" + "HLOQTUabcfghlmuvwxyz";
 
   /** Returns the records that a full backup of this state must amount to. */
   List<BackupRecord> records() {
     List<BackupRecord> records = new ArrayList<>();
-    entries.forEach((key, value) -> recordOf(key, ByteBuffer.wrap(value)).ifPresent(records::add));
+    Map<String, List<PackedEvent>> events =
+        entries.entrySet().stream()
+            .flatMap(it -> StoredEvents.in(shard, it.getKey(), it.getValue()).stream())
+            .sorted(Comparator.comparingLong(PackedEvent::offset))
+            .collect(Collectors.groupingBy(PackedEvent::persistenceId));
+    entries.forEach(
+        (key, value) -> recordOf(key, ByteBuffer.wrap(value), events).ifPresent(records::add));
     return records;
   }
 
-  private Optional<BackupRecord> recordOf(byte[] key, ByteBuffer value) {
+  private Optional<BackupRecord> recordOf(
+      byte[] key, ByteBuffer value, Map<String, List<PackedEvent>> events) {
     BackupRecord.Builder record = BackupRecord.newBuilder();
     char kind = ReferenceDatabase.kindOf(key);
     switch (kind) {
-      case 's' -> historyOf(key, value).ifPresent(record::setHistory);
+      case 's' ->
+          historyOf(key, value, events.getOrDefault(ShardKeys.idInState(key), List.of()))
+              .ifPresent(record::setHistory);
       case 'q' ->
           record.setSnapshot(
               SavedSnapshot.newBuilder()
@@ -68,7 +81,8 @@ record ShardState(int shard, NavigableMap<byte[], byte[]> entries) {
     return Optional.of(record.build()).filter(it -> it.getSerializedSize() > 0);
   }
 
-  private Optional<History> historyOf(byte[] key, ByteBuffer value) {
+  private static Optional<History> historyOf(
+      byte[] key, ByteBuffer value, List<PackedEvent> events) {
     StreamRecord stream = Overlay.parse(value, StreamRecord.parser());
     if (stream.getNumber() == 0) {
       return Optional.empty(); // it is only claimed
@@ -79,12 +93,10 @@ record ShardState(int shard, NavigableMap<byte[], byte[]> entries) {
             .setHighest(stream.getNewest())
             .setDeletedTo(stream.getDeletedTo())
             .setIsCut(stream.getIsCut());
-    ShardKeys keys = new ShardKeys(shard);
-    byte[] deleted = keys.event(stream.getNumber(), stream.getDeletedTo());
-    entries
-        .subMap(deleted, false, keys.event(stream.getNumber(), Long.MAX_VALUE), true)
-        .values()
-        .forEach(it -> history.addEvents(Overlay.parse(ByteBuffer.wrap(it), EventRecord.parser())));
+    events.stream()
+        .filter(
+            it -> it.offset() > stream.getBeginsAfter() && it.sequenceNr() > stream.getDeletedTo())
+        .forEach(it -> history.addEvents(it.record()));
     return Optional.of(history.build());
   }
 

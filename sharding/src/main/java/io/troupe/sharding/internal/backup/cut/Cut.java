@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.backup.cut;
 
 import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
@@ -73,6 +74,11 @@ public final class Cut implements AutoCloseable {
     return id;
   }
 
+  /** Returns whether all replicas can give their events in blocks. */
+  public boolean hasBlocks() {
+    return shards.getFirst().supports(Feature.EVENT_BLOCKS);
+  }
+
   /** Returns the number of shards. */
   public int shards() {
     return shards.size();
@@ -98,15 +104,17 @@ public final class Cut implements AutoCloseable {
 
   /** Returns the {@link #records}, and the deleted events that are kept for projections. */
   public Pages recordsWithKeptEvents(int shard) {
-    return new Pages(ofBackup(shard, Optional.empty()));
+    return new Pages(ofBackup(shard, Optional.empty(), /* withBlocks= */ false).build());
   }
 
   /**
    * Returns what has changed in a shard since a base that its {@link #summary} has confirmed. They
    * are for a backup, and so include the deleted events that are kept for projections.
+   *
+   * @param withBlocks whether the events come in blocks, and the histories have their addresses
    */
-  public Pages changes(int shard, BaseCut base) {
-    return new Pages(ofBackup(shard, Optional.of(base)));
+  public Pages changes(int shard, BaseCut base, boolean withBlocks) {
+    return new Pages(ofBackup(shard, Optional.of(base), withBlocks).build());
   }
 
   /**
@@ -125,8 +133,11 @@ public final class Cut implements AutoCloseable {
    *
    * @param lastOffset later events are left out, as those changes have them
    */
-  public Pages recordsFrom(int shard, CutCursor from, long lastOffset) {
-    return new Pages(ofBackup(shard, Optional.empty()), from, record -> upTo(lastOffset, record));
+  public Pages recordsFrom(int shard, CutCursor from, long lastOffset, boolean withBlocks) {
+    ReadCut.Builder request = ofBackup(shard, Optional.empty(), withBlocks);
+    return withBlocks
+        ? new Pages(request.setLastOffset(lastOffset).build(), from, UnaryOperator.identity())
+        : new Pages(request.build(), from, record -> upTo(lastOffset, record));
   }
 
   private static BackupRecord upTo(long lastOffset, BackupRecord record) {
@@ -141,9 +152,8 @@ public final class Cut implements AutoCloseable {
   }
 
   /** Returns the {@link #changes} of a shard, and then the entities that are left out of views. */
-  public Pages increment(int shard, BaseCut base) {
-
-    return new Pages(ofBackup(shard, Optional.of(base)).toBuilder().setWithDecisions(true).build());
+  public Pages increment(int shard, BaseCut base, boolean withBlocks) {
+    return new Pages(ofBackup(shard, Optional.of(base), withBlocks).setWithDecisions(true).build());
   }
 
   /** Returns the entities of a shard that are left out of views, and its erasures. */
@@ -171,8 +181,8 @@ public final class Cut implements AutoCloseable {
     return request.build();
   }
 
-  private ReadCut ofBackup(int shard, Optional<BaseCut> base) {
-    return request(shard, base).toBuilder().setWithKeptEvents(true).build();
+  private ReadCut.Builder ofBackup(int shard, Optional<BaseCut> base, boolean withBlocks) {
+    return request(shard, base).toBuilder().setWithKeptEvents(true).setWithBlocks(withBlocks);
   }
 
   private CompletionStage<CutPage> read(ReadCut request) {
@@ -214,8 +224,8 @@ public final class Cut implements AutoCloseable {
     }
 
     /**
-     * Returns the next records, which may be none. They take about 100 KB, or more if one is that
-     * large. Fails with {@link Lost}.
+     * Returns the next records, which may be none. They take about 100 KB, blocks up to 1 MB, or
+     * more if one is that large. Fails with {@link Lost}.
      */
     public CompletionStage<List<BackupRecord>> next() {
       CutCursor from = Objects.requireNonNull(next, "the last page has been read");

@@ -35,6 +35,9 @@ public final class BackupWriter {
   /** A piece is no larger, unless it holds a single record. */
   private static final int PIECE_BYTES = 4 << 20;
 
+  /** The same for the events in its blocks, which some readers unpack all at once. */
+  private static final int MAX_CLEAR_BYTES = 12 << 20;
+
   /** A smaller backup is read back and not listed: a directory would list its whole chain. */
   private static final int READ_BACK_BYTES = 1 << 20;
 
@@ -136,6 +139,15 @@ public final class BackupWriter {
   /** Has the manifest carry the key of the store's audit trail; empty if the store has none. */
   public synchronized void carryAuditKey(ByteString key) {
     manifest.setAuditKey(key);
+  }
+
+  /** Has the events of this backup lie in blocks. Call it before the first record. */
+  public synchronized void useBlocks() {
+    manifest.setHasBlocks(true).setNeedsLevel8(true);
+  }
+
+  public synchronized boolean hasBlocks() {
+    return manifest.getHasBlocks();
   }
 
   /** Returns whether the backup has no record so far. */
@@ -355,6 +367,7 @@ public final class BackupWriter {
     private final boolean hasErasures;
     private byte[] object = new byte[0];
     private int bytes;
+    private long clearBytes;
     private int count;
     private boolean hasRows;
 
@@ -364,7 +377,8 @@ public final class BackupWriter {
 
     private void add(BackupRecord record) throws IOException {
       int size = CodedOutputStream.computeMessageSize(BackupRecords.RECORDS_FIELD_NUMBER, record);
-      if (bytes + size > PIECE_BYTES) {
+      int clear = record.getBlock().getBlock().getClearBytes();
+      if (bytes + size > PIECE_BYTES || clearBytes + clear > MAX_CLEAR_BYTES) {
         store(uploader);
       }
       if (ObjectFraming.OWN_BYTES + bytes + size > object.length) {
@@ -374,6 +388,7 @@ public final class BackupWriter {
       CodedOutputStream.newInstance(object, ObjectFraming.HEADER_BYTES + bytes, size)
           .writeMessage(BackupRecords.RECORDS_FIELD_NUMBER, record);
       bytes += size;
+      clearBytes += clear;
       count++;
       hasRows |= RowRecords.includes(record);
     }
@@ -394,6 +409,7 @@ public final class BackupWriter {
       manifest.setHasRows(manifest.getHasRows() || hasRows);
 
       bytes = 0;
+      clearBytes = 0;
       count = 0;
       hasRows = false;
 

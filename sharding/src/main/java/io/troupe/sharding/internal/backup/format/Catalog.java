@@ -392,6 +392,13 @@ public final class Catalog {
           && !(manifest.getHasRows() && RowRecords.isWellFormed(record))) {
         throw new UnreadableBackupException(
             name, "is damaged: it has an impossible receipt, send or timer");
+      } else if (record.hasBlock()
+          && !(manifest.getHasBlocks()
+              && Integer.compareUnsigned(
+                      record.getBlock().getShard(), manifest.getMoment().getShards())
+                  < 0)) {
+        throw new UnreadableBackupException(
+            name, "is damaged: it has an impossible block of events");
       }
     }
     return records;

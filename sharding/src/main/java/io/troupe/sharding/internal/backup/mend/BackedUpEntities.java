@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.backup.format.BlockHistories;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
@@ -57,7 +58,8 @@ record BackedUpEntities(Backup backup, Map<String, SavedEntity> byId) {
             IntStream.range(0, manifest.getPiecesCount())
                 .forEach(index ->
                     pieces.add(() -> {
-                      entities.add(catalog.records(manifest, index));
+                      entities.add(
+                          BlockHistories.of(catalog.records(manifest, index), byId::containsKey));
                       return true;
                     }));
           }

@@ -3,7 +3,7 @@ package io.troupe.sharding.internal.backup.rehearsal;
 import io.troupe.sharding.internal.backup.rehearsal.RehearsalReport.Finding;
 import io.troupe.sharding.internal.backup.rehearsal.RehearsalReport.Kind;
 import io.troupe.sharding.internal.backup.saved.UnreadableObjectException;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -132,7 +132,8 @@ public final class ReleaseRun {
 
   private RehearsalReport check(ChainReader chain, SavedEntities saved)
       throws IOException, InterruptedException {
-    chain.readInto((id, record, isOfFullBackup) -> {
+    chain.readInto((record, isOfFullBackup) -> {
+      String id = ChainReader.keyOf(record);
       if (record.hasSnapshot()) {
         states.note(record.getSnapshot());
       }

@@ -25,8 +25,7 @@ import troupe.shaded.protobuf.ByteString;
  * thread.
  */
 final class Batches implements ChainReader.Sink {
-  /** With its request, a batch is still sent in one message. */
-  private static final int MAX_BATCH_BYTES = 92 << 10;
+  private static final int MAX_BATCH_BYTES = 960 << 10;
 
   private static final int BYTES_OF_REQUEST = 1 << 10;
 
@@ -35,11 +34,8 @@ final class Batches implements ChainReader.Sink {
 
   private static final int MAX_WAITING_BYTES = 32 << 20;
 
-  /**
-   * No batch is sent while so many bytes are unanswered. A node whose compactions are behind delays
-   * a write by two seconds at most, so it could not slow down a restore that sends much more.
-   */
-  private static final int MAX_SENT_BYTES = 2 << 20;
+  /** No batch is sent while so many bytes are unanswered. */
+  private static final int MAX_SENT_BYTES = 4 << 20;
 
   /** Small records take more memory than their bytes. */
   private static final int MAX_WAITING_RECORDS = 200_000;
@@ -86,9 +82,13 @@ final class Batches implements ChainReader.Sink {
   }
 
   @Override
-  public void accept(String key, BackupRecord record, boolean isOfFullBackup)
+  public void accept(BackupRecord record, boolean isOfFullBackup)
       throws IOException, InterruptedException {
-    queues.get(destination.shardOf(key)).add(new Waiting(record.toByteString(), isOfFullBackup));
+    int shard =
+        record.hasBlock()
+            ? record.getBlock().getShard()
+            : destination.shardOf(ChainReader.keyOf(record));
+    queues.get(shard).add(new Waiting(record.toByteString(), isOfFullBackup));
     while (!answered.isEmpty()) {
       takeAnswer();
     }

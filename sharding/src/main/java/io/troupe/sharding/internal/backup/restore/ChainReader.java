@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.backup.restore;
 
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.backup.format.BlockHistories;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.base.OwnStates;
@@ -8,13 +9,16 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Erased;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.store.EventBlock;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.shard.machine.blocks.Packing;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import troupe.shaded.protobuf.ByteString;
 
@@ -26,17 +30,16 @@ import troupe.shaded.protobuf.ByteString;
  * the chain, and on the ids that are left out as erased later.
  */
 public final class ChainReader {
-  /** Histories are split, because a larger command would be sent in pieces, which is slow. */
+  /**
+   * Histories are split, so that a batch stays small. Interrupted restores have counted these
+   * parts.
+   */
   private static final int MAX_HISTORY_BYTES = 32 << 10;
 
   /** Takes the records. */
   public interface Sink {
-    /**
-     * Takes the next record.
-     *
-     * @param key decides the shard, as a persistence id does
-     */
-    void accept(String key, BackupRecord record, boolean isOfFullBackup)
+    /** Takes the next record. */
+    void accept(BackupRecord record, boolean isOfFullBackup)
         throws IOException, InterruptedException;
   }
 
@@ -133,14 +136,14 @@ public final class ChainReader {
     try (PieceReader pieces = new PieceReader(catalog, chain, piecesAhead)) {
       for (Manifest manifest : chain) {
         for (int index = 0; index < manifest.getPiecesCount(); index++) {
-          boolean mayHaveLargeRecord = manifest.getPieces(index).getBytes() > usualBytes;
+
           for (BackupRecord record : pieces.next()) {
             if (record.hasErased()) {
               noteErasure(record.getErased(), manifest);
-            } else if (isErasedLater(record)) {
+            } else if (!record.hasBlock() && isErasedLater(record)) {
               erasedLater.put(IdHashes.of(keyOf(record)), Manifests.layerOf(manifest, index));
             }
-            for (BackupRecord part : mayHaveLargeRecord ? split(record) : List.<BackupRecord>of()) {
+            for (BackupRecord part : largeParts(record, usualBytes)) {
               largestBytes = Math.max(largestBytes, part.getSerializedSize());
             }
           }
@@ -151,8 +154,25 @@ public final class ChainReader {
     }
   }
 
+  private static List<BackupRecord> largeParts(BackupRecord record, int usualBytes) {
+    int bytes =
+        record.hasBlock()
+            ? record.getBlock().getBlock().getClearBytes()
+            : record.getSerializedSize();
+    return bytes <= usualBytes
+        ? List.of()
+        : BlockHistories.of(List.of(record), _ -> true).stream()
+            .flatMap(it -> split(it).stream())
+            .toList();
+  }
+
+  /** Returns whether all events of the chain lie in blocks of a store with so many shards. */
+  boolean hasBlocksFor(int shards) {
+    return chain.stream().allMatch(it -> it.getHasBlocks() && it.getMoment().getShards() == shards);
+  }
+
   /** Returns the size of the chain in its target. */
-  long bytes() {
+  private long bytes() {
     return chain.stream().mapToLong(it -> Manifests.describe(it).bytes()).sum();
   }
 
@@ -161,13 +181,19 @@ public final class ChainReader {
     return largestBytes;
   }
 
+  /** Passes on all records, with the events as {@link BlockHistories} gives them. */
   public void readInto(Sink sink) throws IOException, InterruptedException {
+    readInto(sink, /* keepsBlocks= */ false);
+  }
+
+  void readInto(Sink sink, boolean keepsBlocks) throws IOException, InterruptedException {
     long total = chain.stream().mapToLong(it -> Manifests.describe(it).records()).sum();
     long done = 0;
     try (PieceReader pieces = new PieceReader(catalog, chain, piecesAhead)) {
       for (Manifest manifest : chain) {
         for (int index = 0; index < manifest.getPiecesCount(); index++) {
-          for (BackupRecord record : pieces.next()) {
+          List<BackupRecord> piece = pieces.next();
+          for (BackupRecord record : keepsBlocks ? piece : BlockHistories.of(piece, _ -> true)) {
             pass(record, Manifests.layerOf(manifest, index), sink);
           }
           done += manifest.getPieces(index).getRecords();
@@ -179,14 +205,36 @@ public final class ChainReader {
 
   private void pass(BackupRecord record, int layer, Sink sink)
       throws IOException, InterruptedException {
-    if (record.hasErased()
+    if (record.hasBlock()) {
+      Optional<EventBlock> block = withoutErased(record.getBlock().getBlock(), layer);
+      if (block.isPresent()) {
+        sink.accept(
+            BackupRecord.newBuilder()
+                .setBlock(record.getBlock().toBuilder().setBlock(block.get()))
+                .build(),
+            layer == 0);
+      }
+      return;
+    } else if (record.hasErased()
         || isErasedLater(record)
         || (!erasedIn.isEmpty() && erasedIn.getOrDefault(hashOf(record), 0) > layer)) {
       return;
     }
     for (BackupRecord part : split(record)) {
-      sink.accept(keyOf(record), part, layer == 0);
+      sink.accept(part, layer == 0);
     }
+  }
+
+  private Optional<EventBlock> withoutErased(EventBlock block, int layer) {
+    if (erasedIn.isEmpty() && later.isEmpty()) {
+      return Optional.of(block);
+    }
+    return Packing.without(
+        block,
+        event -> {
+          ByteString hash = IdHashes.of(event.persistenceId());
+          return later.includes(hash) || erasedIn.getOrDefault(hash, 0) > layer;
+        });
   }
 
   private static ByteString hashOf(BackupRecord record) {
@@ -211,7 +259,8 @@ public final class ChainReader {
       case DELIVERY -> record.getDelivery().getId().getPersistenceId();
       case ENDED_DELIVERIES -> record.getEndedDeliveries().getPersistenceId();
       case LEFT_OUT -> record.getLeftOut().getPersistenceId();
-      case ERASED, BODY_NOT_SET -> throw new IllegalArgumentException("a record without an id");
+      case ERASED, BLOCK, BODY_NOT_SET ->
+          throw new IllegalArgumentException("a record without an id");
     };
   }
 

@@ -29,7 +29,7 @@ public record ClusterReplicas(
     Predicate<NodeId> isReachable,
     Steps steps)
     implements Replicas {
-  private static final Duration POLL = Duration.ofMillis(250);
+  private static final Duration POLL = Duration.ofMillis(50);
   private static final Duration MAX_WAIT_FOR_REPLICAS = Duration.ofMinutes(1);
   private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
@@ -62,8 +62,8 @@ public record ClusterReplicas(
 
   @Override
   public CompletionStage<ReplicaStatus> load(NodeId node, int shard, ReplicaLoad step) {
-    long began = steps.nowNanos();
-    AtomicLong heard = new AtomicLong(began);
+    AtomicLong began = new AtomicLong(steps.nowNanos());
+    AtomicLong heard = new AtomicLong(began.get());
     AtomicReference<ReplicaStatus> last = new AtomicReference<>();
     Duration maxPending = step.hasConfirm() ? MAX_PENDING : MAX_SILENCE;
     return steps
@@ -73,7 +73,11 @@ public record ClusterReplicas(
                 .thenCompose(status -> {
                   last.set(status);
                   heard.set(steps.nowNanos());
-                  return goesOn(status, hasPassed(maxPending, began));
+                  if (status.getIsPacking()) {
+                    began.set(steps.nowNanos());
+                    return CompletableFuture.completedStage(true);
+                  }
+                  return goesOn(status, hasPassed(maxPending, began.get()));
                 })
                 .exceptionallyCompose(failure ->
                     isReachable.test(node) && !hasPassed(MAX_SILENCE, heard.get())

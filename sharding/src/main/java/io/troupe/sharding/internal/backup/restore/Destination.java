@@ -40,14 +40,6 @@ public interface Destination {
     return CompletableFuture.completedStage(true);
   }
 
-  /**
-   * Returns the size from which a backup is loaded beside the logs. That ends with a wait of some
-   * seconds for the engines, in which the logs would have taken a smaller backup.
-   */
-  default long minBytesBesideLog() {
-    return 32 << 20;
-  }
-
   /** Returns how many pieces of the backup other threads may read ahead. */
   default int piecesAhead() {
     return 0;

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 import troupe.shaded.protobuf.ByteString;
 
 /**
- * One pass over a backup, which gives each shard the records that it lacks: through its log, or
- * beside the log to each of its replicas, as the shard was begun.
+ * One pass over a backup, which gives each replica the records that it lacks, beside the log of its
+ * shard.
  *
  * <p>A replica that fails or falls behind gets no more records in this pass. If a majority ends the
  * pass, the other replicas take a copy. If none does, another pass can go on from what the replicas
@@ -63,19 +63,18 @@ final class LoadPass {
     closed.forEach(status -> shards.add(new ShardReplicas(shards.size())));
   }
 
-  /** Returns what was given to the shards. Their logs have all of it, or have adopted it. */
+  /** Returns what was given to the shards. Their logs have adopted it. */
   Batches run(ChainReader records, Consumer<Progress> progress)
       throws IOException, InterruptedException {
-    boolean isBesideLog = closed.stream().anyMatch(LoadStatus::getIsBesideLog);
-    if (isBesideLog) {
-      Blocking.await(destination.replicas().awaitReplicas());
-    }
-    Batches batches = new Batches(destination, this::send, forAll(ShardReplicas::begin));
-    records.readInto(batches);
+    Blocking.await(destination.replicas().awaitReplicas());
+    Batches batches =
+        new Batches(
+            destination,
+            (shard, batch) -> shards.get(shard).send(batch),
+            forAll(ShardReplicas::begin));
+    records.readInto(batches, records.hasBlocksFor(destination.shards()));
     batches.finish();
-    if (isBesideLog) {
-      progress.accept(new Progress("waiting for the disks", 0, 0));
-    }
+    progress.accept(new Progress("waiting for the disks", 0, 0));
     forAll(replicas -> replicas.confirm(batches.accepted(replicas.shard)));
     forAll(replicas -> replicas.adopt(batches.accepted(replicas.shard)));
     return batches;
@@ -98,7 +97,10 @@ final class LoadPass {
     return all.entrySet().stream().map(it -> it.getKey() + " " + it.getValue()).toList();
   }
 
-  /** Returns how many records each shard has in all replicas of the pass. */
+  /**
+   * Returns how many records each shard has in all replicas of the pass. One that has adopted its
+   * records gets no more.
+   */
   private List<Long> forAll(Function<ShardReplicas, CompletionStage<Long>> step) {
     return Blocking.await(
         Stages.all(
@@ -106,13 +108,7 @@ final class LoadPass {
                 .mapToObj(shard ->
                     closed.get(shard).getIsBesideLog()
                         ? step.apply(shards.get(shard))
-                        : CompletableFuture.completedStage(closed.get(shard).getRecords()))));
-  }
-
-  private CompletionStage<Long> send(int shard, Batch batch) {
-    return closed.get(shard).getIsBesideLog()
-        ? shards.get(shard).send(batch)
-        : write(shard, Load.newBuilder().setBatch(batch));
+                        : CompletableFuture.completedStage(Long.MAX_VALUE))));
   }
 
   private CompletionStage<Long> write(int shard, Load.Builder step) {

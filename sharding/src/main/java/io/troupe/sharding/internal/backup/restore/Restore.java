@@ -110,7 +110,7 @@ public final class Restore {
     requireRoom(backup, records.largestBytes());
 
     job.beginChanges();
-    Batches batches = load(records, content, close(backup, content, isBesideLog(records)));
+    Batches batches = load(records, content, close(backup, content));
     List<LoadStatus> loaded = statuses();
     for (int shard = 0; shard < loaded.size(); shard++) {
       if (!batches.isComplete(shard, loaded.get(shard))) {
@@ -134,10 +134,6 @@ public final class Restore {
           "this cluster is below compatibility level 8, and cannot keep the key of the backup's"
               + " audit trail, so it cannot find the lines of the old cluster");
     }
-  }
-
-  private boolean isBesideLog(ChainReader records) {
-    return records.bytes() >= destination.minBytesBesideLog();
   }
 
   /**
@@ -257,12 +253,12 @@ public final class Restore {
   }
 
   /** The first shard decides between two restores of different backups. */
-  private List<LoadStatus> close(Manifest backup, ByteString content, boolean isBesideLog) {
+  private List<LoadStatus> close(Manifest backup, ByteString content) {
     Load begin =
         Load.newBuilder()
             .setBackup(content)
             .setBegin(Manifests.describe(backup).id())
-            .setIsBesideLog(isBesideLog)
+            .setIsBesideLog(true)
             .build();
     requireSame(backup, content, Blocking.await(destination.load(0, begin)));
     List<LoadStatus> closed = askAll(shard -> destination.load(shard, begin));

@@ -16,7 +16,7 @@ import io.troupe.sharding.internal.proto.rows.SendKey;
 import io.troupe.sharding.internal.proto.rows.SendSeen;
 import io.troupe.sharding.internal.proto.rows.TimerKey;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import java.time.Duration;

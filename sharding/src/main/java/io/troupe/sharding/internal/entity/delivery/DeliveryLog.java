@@ -5,7 +5,7 @@ import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import java.time.Duration;
 import java.util.HashMap;

@@ -14,7 +14,7 @@ import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import java.time.Duration;
 import java.util.HashMap;

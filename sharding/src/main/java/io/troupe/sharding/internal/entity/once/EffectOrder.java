@@ -7,7 +7,7 @@ import io.troupe.sharding.internal.entity.comparison.SortText;
 import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.util.Comparator;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;

@@ -6,7 +6,7 @@ import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import io.troupe.sharding.internal.shard.machine.rows.Seeds.Rule;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.migration.export;
 
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.migration.tables;
 
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;

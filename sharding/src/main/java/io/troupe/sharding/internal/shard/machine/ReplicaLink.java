@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -81,6 +82,7 @@ public final class ReplicaLink {
   private volatile boolean hasAnnouncedViews;
   private volatile BiPredicate<String, String> leftOut = (id, view) -> false;
   private volatile DiskRoom room = DiskRoom.AMPLE;
+  private volatile BooleanSupplier sendsBlocks = () -> true;
   private volatile StoredReceipts receipts = StoredReceipts.NONE;
 
   public ReplicaLink(LargeItems largeItems, OffsetClock offsetClock, LongSupplier nanos) {
@@ -109,6 +111,15 @@ public final class ReplicaLink {
 
   public void unwatchEntities(EntityWatcher removed) {
     entityWatchers.remove(removed);
+  }
+
+  /** Sets who says whether all nodes can read a snapshot with blocks of events. */
+  public void sendBlocksIf(BooleanSupplier isUnderstood) {
+    sendsBlocks = isUnderstood;
+  }
+
+  boolean sendsBlocks() {
+    return sendsBlocks.getAsBoolean();
   }
 
   public void setRoom(DiskRoom now) {

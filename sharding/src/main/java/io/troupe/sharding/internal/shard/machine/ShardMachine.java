@@ -11,7 +11,8 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
-import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.sharding.internal.shard.rolling.Level7Stream;
+import io.troupe.sharding.internal.shard.upgrade.OldEventKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -64,6 +65,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   /** Takes from the database what is kept in memory, too. */
   private void readState() {
+    OldEventKeys.convert(database, parts.keys.shard(), memory.limits(), _ -> {});
     parts.read();
     announcedOffset = 0;
     applied = storedIndex();
@@ -111,9 +113,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   }
 
   private boolean hasSpaceToFree() {
-    return parts.purge.hasWork()
-        || parts.erasedEvents.hasWork()
-        || (parts.filters.hasWork() && !parts.loading.isLoading());
+    return parts.erasedEvents.hasWork()
+        || (!parts.loading.isLoading() && (parts.purge.hasWork() || parts.filters.hasWork()));
   }
 
   private long storedIndex() {
@@ -154,7 +155,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   public Reply freeSpace() {
     if (parts.erasedEvents.hasWork()) {
       parts.erasedEvents.step(this::write);
-    } else if (parts.purge.hasWork()) {
+    } else if (parts.purge.hasWork()
+        && !parts.loading.isLoading()) { // which may still bring the events
       parts.purge.step(this::write);
     }
     parts.filters.step();
@@ -230,7 +232,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   /** Returns about how many bytes of the database's files belong to this shard. */
   public long sizeBytes() {
-    return database.approximateBytes(parts.keys.all(), new ShardKeys(parts.keys.shard() + 1).all());
+    return parts.keys.sizeIn(database);
   }
 
   @Override
@@ -240,9 +242,10 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     link.leases().clear();
     parts.overlay.forget();
     parts.streams.reset();
-    parts.offsetIndex.reset();
+
     durability.begin();
     parts.transfer.discard();
+    parts.log.read();
     parts.rows.read();
     parts.views.read();
     publishNoRows();
@@ -253,8 +256,14 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     while (parts.erasedEvents.hasWork()) { // the receiver may have scrubbed its files already
       parts.erasedEvents.step(this::write);
     }
+    if (link.sendsBlocks()) {
+      write();
+      return parts.transfer.freeze(ShardStream::new);
+    }
+    parts.log.indexAll();
     write();
-    return parts.transfer.freeze();
+    return parts.transfer.freeze(
+        (keys, frozen) -> new Level7Stream(keys, parts.counters.shards(), frozen));
   }
 
   @Override

@@ -4,6 +4,9 @@ import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.shard.machine.backup.Holds;
 import io.troupe.sharding.internal.shard.machine.backup.LoadedRecords;
 import io.troupe.sharding.internal.shard.machine.backup.Loading;
+import io.troupe.sharding.internal.shard.machine.blocks.DeadEvents;
+import io.troupe.sharding.internal.shard.machine.blocks.EventLog;
+import io.troupe.sharding.internal.shard.machine.blocks.StagedEvents;
 import io.troupe.sharding.internal.shard.machine.purge.DeletedEventsPurge;
 import io.troupe.sharding.internal.shard.machine.purge.ErasedEventsPurge;
 import io.troupe.sharding.internal.shard.machine.purge.ErasedIds;
@@ -12,7 +15,6 @@ import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.Events;
 import io.troupe.sharding.internal.shard.machine.records.Mends;
-import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
 import io.troupe.sharding.internal.shard.machine.records.RecentChanges;
 import io.troupe.sharding.internal.shard.machine.records.Remembered;
 import io.troupe.sharding.internal.shard.machine.records.Reservation;
@@ -24,6 +26,7 @@ import io.troupe.sharding.internal.shard.machine.records.Streams;
 import io.troupe.sharding.internal.shard.machine.records.Uploads;
 import io.troupe.sharding.internal.shard.machine.rows.RowFilters;
 import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
@@ -37,7 +40,9 @@ final class ShardParts {
   final Counters counters;
   final Reservation reservation;
   final Streams streams;
-  final OffsetIndex offsetIndex;
+  final EventLog log;
+  final DeadEvents dead;
+  final StagedEvents staged;
   final RecentChanges recent;
   final ChangeIndex changes;
   final Holds holds;
@@ -75,7 +80,10 @@ final class ShardParts {
     this.overlay = new Overlay(database, memory.limits());
     this.counters = new Counters(keys, shards, overlay);
     this.streams = new Streams(keys, database, overlay, counters, memory::cacheBytes);
-    this.offsetIndex = new OffsetIndex(keys, shards, overlay, database, counters);
+    BlockKeys blockKeys = new BlockKeys(keys);
+    this.log = new EventLog(blockKeys, overlay);
+    this.dead = new DeadEvents(blockKeys, overlay, log);
+    this.staged = new StagedEvents(blockKeys, database, overlay, log);
     this.digest = new Digest(keys, overlay);
     this.sessions = new Sessions(keys, overlay);
     this.reservation = new Reservation(keys, shards, overlay, counters);
@@ -84,8 +92,7 @@ final class ShardParts {
     this.changes = new ChangeIndex(keys, overlay);
     this.holds = new Holds(keys, overlay, counters, changes, link.cuts());
     this.sealing = new Sealing(keys, overlay);
-    this.events =
-        new Events(keys, overlay, streams, counters, offsetIndex, digest, recent, changes);
+    this.events = new Events(keys, overlay, streams, counters, log, digest, recent, changes);
     this.snapshots = new Snapshots(keys, overlay, events, streams, digest, changes);
     this.states =
         new States(
@@ -116,8 +123,8 @@ final class ShardParts {
             filters);
     this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
-    this.space = new FreedSpace(keys, database, overlay, digest, link::room);
-    this.purge = new DeletedEventsPurge(keys, database, overlay, events, offsetIndex, space);
+    this.space = new FreedSpace(keys, database, overlay, digest, log, dead, link::room);
+    this.purge = new DeletedEventsPurge(keys, overlay, events, dead, space);
     this.loading =
         new Loading(
             keys,
@@ -132,13 +139,14 @@ final class ShardParts {
                 counters,
                 digest,
                 events,
-                offsetIndex,
+                log,
+                staged,
                 stateIndex,
                 purge,
                 streams,
                 rows,
                 leftOut));
-    this.erasedEvents = new ErasedEventsPurge(keys, database, overlay, offsetIndex);
+    this.erasedEvents = new ErasedEventsPurge(keys, overlay, dead);
     this.erasedIds =
         new ErasedIds(
             keys, overlay, events, snapshots, states, rows, uploads, erasedEvents, changes);
@@ -151,7 +159,8 @@ final class ShardParts {
             events,
             streams,
             counters,
-            offsetIndex,
+            log,
+            dead,
             stateIndex,
             mends);
     this.transfer = new Transfer(keys, database);
@@ -161,7 +170,9 @@ final class ShardParts {
   void read() {
     counters.read();
     streams.reset();
-    offsetIndex.reset();
+    log.read();
+    dead.read();
+    staged.reset();
     recent.stop();
     reservation.read();
     loading.read();

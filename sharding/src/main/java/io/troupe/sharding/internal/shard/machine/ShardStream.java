@@ -1,69 +1,49 @@
 package io.troupe.sharding.internal.shard.machine;
 
-import io.troupe.persistence.ChunkStream;
 import io.troupe.persistence.database.StateDatabase.Frozen;
+import io.troupe.sharding.internal.shard.machine.storage.EntryStream;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
 
 /** A shard's whole state as {@link Transfer} describes it, read as needed. */
-final class ShardStream extends ChunkStream {
-  private static final int CHUNK_BYTES = 128 << 10;
-
-  private final byte[] shard;
+final class ShardStream extends EntryStream {
   private final Frozen frozen;
-
-  /** Is used again for each chunk. */
-  private ByteBuffer chunk = ByteBuffer.allocate(0);
-
+  private final Deque<byte[]> prefixes;
   private byte[] next;
-  private boolean isEnd;
+  private boolean hasBegun;
 
-  /**
-   * @param shard what all keys of the shard begin with
-   */
-  ShardStream(byte[] shard, Frozen frozen) {
-    this.shard = shard;
+  ShardStream(ShardKeys keys, Frozen frozen) {
     this.frozen = frozen;
-    this.next = shard;
+    this.prefixes = new ArrayDeque<>(keys.prefixes());
+    this.next = prefixes.getFirst();
   }
 
   @Override
-  protected ByteBuffer nextChunk() {
-    chunk.clear();
-    if (!isEnd) {
-      isEnd = true;
-      frozen.scan(next, this::add);
-      if (isEnd) {
-        withRoomFor(Integer.BYTES).putInt(-1);
-      }
+  protected boolean addMore() {
+    if (!hasBegun) {
+      hasBegun = true;
+      addMark(Transfer.WITH_BLOCKS);
     }
-    return chunk.flip();
+    frozen.scan(next, this::addIfNext);
+    if (hasRoom()) {
+      addMark(END);
+      prefixes.removeFirst();
+      next = Objects.requireNonNullElse(prefixes.peekFirst(), next);
+    }
+    return !prefixes.isEmpty();
   }
 
-  /** Returns whether the next entry belongs to the same chunk. */
-  private boolean add(byte[] key, ByteBuffer value) {
-    if (!ShardKeys.hasPrefix(key, shard)) {
+  private boolean addIfNext(byte[] key, ByteBuffer value) {
+    if (!ShardKeys.hasPrefix(key, prefixes.getFirst())) {
       return false;
     }
-    int keyLength = key.length - shard.length;
-    withRoomFor(2 * Integer.BYTES + keyLength + value.remaining())
-        .putInt(keyLength)
-        .put(key, shard.length, keyLength)
-        .putInt(value.remaining())
-        .put(value);
-    if (chunk.position() < CHUNK_BYTES) {
-      return true;
+    add(key, value);
+    if (!hasRoom()) {
+      next = ShardKeys.after(key);
     }
-    isEnd = false;
-    next = Arrays.copyOf(key, key.length + 1);
-    return false;
-  }
-
-  private ByteBuffer withRoomFor(int bytes) {
-    if (chunk.remaining() < bytes) {
-      chunk = ByteBuffer.allocate(2 * chunk.position() + bytes).put(chunk.flip());
-    }
-    return chunk;
+    return hasRoom();
   }
 }

@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.actors.FrozenState;
+import io.troupe.persistence.database.SortedEntries;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateDatabase.Frozen;
+import io.troupe.sharding.internal.shard.machine.storage.EntryStream;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -13,15 +15,19 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 
 /**
- * A shard's whole state on its way to another replica: all its keys in ascending order, without the
- * shard's number, and values, each with its length before it; a length of -1 ends them.
+ * A shard's whole state on its way to another replica: the number -2, and then the entries of each
+ * of its two prefixes in ascending order, as an {@link EntryStream} has them. A snapshot of level 7
+ * or below has only the entries of the first prefix.
  */
 public final class Transfer {
+  static final int WITH_BLOCKS = -2;
+
+  private static final int READ_BYTES = 256 << 10;
   private static final int BATCH_BYTES = 1 << 20;
   private static final int MIN_BYTES_TO_COMPACT = 1 << 20;
-  private static final int END = -1;
 
   private final ShardKeys keys;
   private final StateDatabase database;
@@ -32,12 +38,12 @@ public final class Transfer {
   }
 
   /** Returns the state as it is now. */
-  FrozenState freeze() {
+  FrozenState freeze(BiFunction<ShardKeys, Frozen, EntryStream> format) {
     Frozen frozen = database.freeze();
     return new FrozenState() {
       @Override
       public InputStream newStream() {
-        return new ShardStream(keys.all(), frozen);
+        return format.apply(keys, frozen);
       }
 
       @Override
@@ -56,22 +62,34 @@ public final class Transfer {
     if (database.get(keys.applied()).isPresent()) {
       database.write(new Changes().delete(keys.applied()));
     }
+    DataInputStream in = new DataInputStream(new BufferedInputStream(snapshot, READ_BYTES));
+    in.mark(Integer.BYTES);
+    boolean hasBlocks = in.readInt() == WITH_BLOCKS;
+    if (!hasBlocks) {
+      in.reset();
+    }
     Changes last = new Changes();
-    database.replace(
-        keys.all(),
-        new ShardKeys(keys.shard() + 1).all(),
-        consumer -> readEntries(snapshot, consumer, last));
+    replace(keys.all(), consumer -> readEntries(in, keys.all(), consumer, last));
+    replace(
+        keys.allBlocks(),
+        hasBlocks
+            ? consumer -> readEntries(in, keys.allBlocks(), consumer, last)
+            : SortedEntries.NONE);
     database.write(last);
   }
 
+  private void replace(byte[] prefix, SortedEntries entries) throws IOException {
+    database.replace(prefix, ShardKeys.afterAllWith(prefix), entries);
+  }
+
   /** Passes on the entries, except that of how far the state was applied: {@code last} gets it. */
-  private void readEntries(InputStream snapshot, BiConsumer<byte[], byte[]> consumer, Changes last)
+  private void readEntries(
+      DataInputStream in, byte[] prefix, BiConsumer<byte[], byte[]> consumer, Changes last)
       throws IOException {
-    DataInputStream in = new DataInputStream(new BufferedInputStream(snapshot, BATCH_BYTES));
     byte[] previous = {};
-    for (int length = in.readInt(); length != END; length = in.readInt()) {
+    for (int length = in.readInt(); length != EntryStream.END; length = in.readInt()) {
       byte[] inShard = read(in, length);
-      byte[] key = ByteBuffer.allocate(Integer.BYTES + length).put(keys.all()).put(inShard).array();
+      byte[] key = ByteBuffer.allocate(Integer.BYTES + length).put(prefix).put(inShard).array();
       byte[] value = read(in, in.readInt());
       if (Arrays.equals(key, keys.applied())) {
         last.put(key, value);
@@ -110,29 +128,28 @@ public final class Transfer {
   }
 
   /**
-   * Deletes the state, and has its space given back. LevelDB would keep it, as nobody writes among
-   * these keys any more, and scans that end there would have to pass over all of them.
+   * Deletes the state, and has its space given back. The blocks go first, for {@link #hasState}.
    */
   void discard() {
-    if (deleteAll() >= MIN_BYTES_TO_COMPACT) {
-      database.compact(keys.all(), new ShardKeys(keys.shard() + 1).all());
+    database.write(new Changes().delete(keys.applied()));
+    for (byte[] prefix : keys.prefixes().reversed()) {
+      if (deleteAll(prefix) >= MIN_BYTES_TO_COMPACT) {
+        database.compact(prefix, ShardKeys.afterAllWith(prefix));
+      }
     }
   }
 
-  /** Deletes the state, and returns how many bytes it had. */
-  private long deleteAll() {
+  /** Deletes all entries with a prefix, and returns how many bytes they had. */
+  private long deleteAll(byte[] prefix) {
     long[] bytes = {0};
-    database.write(new Changes().delete(keys.applied()));
     Changes[] batch = {new Changes()};
     database.scan(
-        keys.all(),
+        prefix,
+        prefix,
         (key, value) -> {
-          boolean belongs = ShardKeys.hasPrefix(key, keys.all());
-          if (belongs) {
-            bytes[0] += key.length + value.remaining();
-            batch[0] = writeIfLarge(batch[0].delete(key));
-          }
-          return belongs;
+          bytes[0] += key.length + value.remaining();
+          batch[0] = writeIfLarge(batch[0].delete(key));
+          return true;
         });
     database.write(batch[0]);
     return bytes[0];

@@ -1,4 +1,4 @@
-/** Code that shards need only beside nodes of compatibility level 7 (internal). */
+/** Serves only the rolling upgrade from release fa471d0fd, and goes with the next release. */
 @NullMarked
 package io.troupe.sharding.internal.shard.rolling;
 

@@ -152,9 +152,9 @@ class CheckpointsTest {
   private List<String> read(Manifest backup) throws IOException, InterruptedException {
     List<String> states = new ArrayList<>();
     ChainReader.of(new Catalog(backups.target), backup, LaterErasures.NONE, step -> {})
-        .readInto((id, record, replacesNothing) ->
+        .readInto((record, replacesNothing) ->
             states.add(
-                id
+                ChainReader.keyOf(record)
                     + " "
                     + record.getState().getState().getState().getPayload().size()
                     + (replacesNothing ? " in the base" : "")));

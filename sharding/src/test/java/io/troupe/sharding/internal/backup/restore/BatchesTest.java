@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 class BatchesTest {
-  private static final int SHARDS = 127;
+  private static final int SHARDS = 13;
   private static final int RECORDS_OF_SHARD = 20;
 
   /** Shards that count their records, and give no answer until they have caught up. */
@@ -61,16 +61,18 @@ class BatchesTest {
   }
 
   @Test
-  void many_slow_shards_get_two_megabytes_at_a_time_and_in_the_end_all_records() throws Exception {
+  void many_slow_shards_get_four_megabytes_at_a_time_and_in_the_end_all_records() throws Exception {
     SlowShards shards = new SlowShards();
     Batches batches = new Batches(shards, shards::send, Collections.nCopies(SHARDS, 0L));
-    History.Builder history = History.newBuilder().setPersistenceId("a".repeat(10_000));
-    BackupRecord record = BackupRecord.newBuilder().setHistory(history).build();
-
     for (int id = 0; id < SHARDS * RECORDS_OF_SHARD; id++) {
-      batches.accept(String.valueOf(id), record, /* isOfFullBackup= */ true);
+      History.Builder history =
+          History.newBuilder()
+              .setPersistenceId(String.valueOf(id / RECORDS_OF_SHARD))
+              .setWriter("a".repeat(100_000));
+      batches.accept(
+          BackupRecord.newBuilder().setHistory(history).build(), /* isOfFullBackup= */ true);
     }
-    assertThat(shards.bytes).isBetween(2_000_000L, 2_200_000L);
+    assertThat(shards.bytes).isBetween(4_000_000L, 5_200_000L);
 
     shards.caughtUp.complete(null);
     batches.finish();

@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.shard.machine;
 
+import io.troupe.actors.FrozenState;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
 import io.troupe.persistence.state.StateDirectory;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.EventBlock;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -13,11 +15,15 @@ import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
+import io.troupe.sharding.internal.shard.machine.blocks.Packing;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardStorage;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -30,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import troupe.shaded.protobuf.ByteString;
 
 /** One replica of a shard, with the log from which it is made again. */
 public final class OneShard implements AutoCloseable {
@@ -86,6 +93,11 @@ public final class OneShard implements AutoCloseable {
     applyRest();
   }
 
+  /** Returns the database, which only a new machine may use after a change. */
+  StateDatabase database() {
+    return database;
+  }
+
   public ShardMachine machine() {
     return machine;
   }
@@ -97,7 +109,8 @@ public final class OneShard implements AutoCloseable {
           if (arguments != null && arguments[0] instanceof StateDatabase.Changes changes) {
             bytesMoved.add(changes.bytes());
           } else if (method.getName().equals("compact")) {
-            compactions.increment();
+            compactions.add(
+                Arrays.equals((byte[]) arguments[0], new ShardKeys(number).all()) ? 1 : 0);
             return null; // as if the node were stopped before it begins
           } else if (method.getName().equals("scan") || method.getName().equals("getAll")) {
             StateDatabase.Visitor visitor = (StateDatabase.Visitor) arguments[arguments.length - 1];
@@ -272,29 +285,77 @@ public final class OneShard implements AutoCloseable {
 
   /**
    * Returns all that the database has of the shard, but its counts of applied entries and freed
-   * bytes; without the shard's number, so that shards can be compared.
+   * bytes; without the shard's number, so that shards can be compared. Blocks are unpacked, and
+   * their keys begin with the byte 0.
    */
   public Map<ByteBuffer, ByteBuffer> content() {
     machine.durableIndex(); // writes what waits in memory
     ShardKeys keys = new ShardKeys(number);
     Map<ByteBuffer, ByteBuffer> content = new TreeMap<>();
-    storageOn(database)
-        .scan(
-            keys.all(),
-            (key, value) -> {
-              boolean belongs = ShardKeys.hasPrefix(key, keys.all());
-              if (belongs
-                  && !Arrays.equals(key, keys.applied())
-                  && !Arrays.equals(key, keys.freed())) {
-                byte[] copy = new byte[value.remaining()];
-                value.get(copy);
-                content.put(
-                    ByteBuffer.wrap(key, Integer.BYTES, key.length - Integer.BYTES).slice(),
-                    ByteBuffer.wrap(copy));
-              }
-              return belongs;
-            });
+    for (byte[] prefix : keys.prefixes()) {
+      storageOn(database)
+          .scan(
+              prefix,
+              prefix,
+              (key, value) -> {
+                boolean isBlock =
+                    Arrays.equals(prefix, keys.allBlocks())
+                        || Arrays.equals(key, new BlockKeys(keys).openBlock());
+                if (!Arrays.equals(key, keys.applied()) && !Arrays.equals(key, keys.freed())) {
+                  content.put(
+                      ByteBuffer.wrap(key, Integer.BYTES, key.length - Integer.BYTES).slice(),
+                      isBlock
+                          ? unpacked(value)
+                          : ByteBuffer.wrap(ByteString.copyFrom(value).toByteArray()));
+                }
+                return true;
+              });
+    }
     return content;
+  }
+
+  private static ByteBuffer unpacked(ByteBuffer stored) {
+    EventBlock block = Overlay.parse(stored, EventBlock.parser());
+    ByteString all = block.toBuilder().clearPacked().build().toByteString();
+    for (PackedEvent event : Packing.unpack(block)) {
+      all =
+          all.concat(ByteString.copyFromUtf8(event.persistenceId()))
+              .concat(event.record().toByteString());
+    }
+    return ByteBuffer.wrap(all.toByteArray());
+  }
+
+  /** Returns a snapshot of the shard, for this release or for release fa471d0fd. */
+  public byte[] snapshot(boolean withBlocks) throws IOException {
+    link.sendBlocksIf(() -> withBlocks);
+    try (FrozenState state = machine.freeze();
+        InputStream in = state.newStream()) {
+      return in.readAllBytes();
+    } finally {
+      link.sendBlocksIf(() -> true);
+    }
+  }
+
+  /**
+   * Returns the {@link #content} as release fa471d0fd gets it, which is the same on all replicas.
+   */
+  public Map<ByteBuffer, ByteBuffer> contentOfLevel7() throws IOException {
+    ByteBuffer in = ByteBuffer.wrap(snapshot(false));
+    Map<ByteBuffer, ByteBuffer> content = new TreeMap<>();
+    while (in.getInt(in.position()) >= 0) {
+      ByteBuffer key = field(in);
+      ByteBuffer value = field(in);
+      if (key.get(0) != 'a' && key.get(0) != 'f') {
+        content.put(key, value);
+      }
+    }
+    return content;
+  }
+
+  private static ByteBuffer field(ByteBuffer in) {
+    byte[] bytes = new byte[in.getInt()];
+    in.get(bytes);
+    return ByteBuffer.wrap(bytes);
   }
 
   @Override

@@ -62,11 +62,11 @@ class TransferTest {
     for (int number = 0; number < VALUES; number++) {
       byte[] value = new byte[VALUE_BYTES];
       random.nextBytes(value);
-      byte kind = (byte) (number == 0 ? 'A' : 'e');
+      byte kind = (byte) (number == 0 ? 'A' : 'q');
       changes.put(ByteBuffer.allocate(9).put(keys.all()).put(kind).putInt(number).array(), value);
     }
     database.write(changes);
-    return new Transfer(keys, database).freeze();
+    return new Transfer(keys, database).freeze(ShardStream::new);
   }
 
   private void noteTables() {

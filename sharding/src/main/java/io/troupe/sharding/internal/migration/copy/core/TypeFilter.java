@@ -4,7 +4,7 @@ import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.base.pekko.RememberedByPekko;
 import io.troupe.sharding.internal.migration.export.JsonLine;
 import io.troupe.sharding.internal.node.job.Refusal;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -4,7 +4,7 @@ import io.troupe.sharding.internal.migration.export.JsonLine;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.copy.CopiedSlices;
 import io.troupe.sharding.internal.proto.copy.SliceEnd;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

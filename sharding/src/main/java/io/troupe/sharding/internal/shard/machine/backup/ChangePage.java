@@ -7,7 +7,6 @@ import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.cut.ChangeRecord;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutCursor.Section;
-import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
@@ -88,13 +87,13 @@ final class ChangePage {
   }
 
   private Optional<Long> addHistory(String id, ChangeRecord change, long from) {
-    StreamGroup.Member stream =
-        StreamGroup.Member.of(id, state.require(keys.stream(id), StreamRecord.parser()));
+    StreamRecord stream = state.require(keys.stream(id), StreamRecord.parser());
     if (from > 0) {
-      return page.addHistory(stream, from);
+      return page.addHistory(id, stream, from);
     }
     long inLastGeneration = change.getHighestBefore() + 1;
     return page.addHistory(
+        id,
         stream,
         change.getHistoryIn() == base
             ? inLastGeneration
@@ -103,19 +102,17 @@ final class ChangePage {
 
   /**
    * Returns the sequence number from which events are newer than the base. Offsets grow with
-   * sequence numbers, so this searches backwards in growing steps, and then by halves.
+   * sequence numbers, so this searches by halves.
    *
    * @param known all events from this number on are newer
    */
-  private long firstAfterBase(StreamGroup.Member stream, long known) {
+  private long firstAfterBase(StreamRecord stream, long known) {
     long low = page.leftOutTo(stream) + 1;
     long high = known;
-    long step = 1;
     while (low < high) {
-      long probe = Math.max(high - step, low + (high - low) / 2);
+      long probe = low + (high - low) / 2;
       if (isAfterBase(stream, probe)) {
         high = probe;
-        step = Math.min(2 * step, high);
       } else {
         low = probe + 1;
       }
@@ -124,12 +121,12 @@ final class ChangePage {
   }
 
   /** Sequence numbers have gaps, so this tells of the first event from a number on. */
-  private boolean isAfterBase(StreamGroup.Member stream, long number) {
-    Entry event =
-        state
-            .first(keys.event(stream.number(), number), keys.events(stream.number()))
-            .orElseThrow(() -> state.missing("an event"));
-    return Overlay.parse(event.value(), EventRecord.parser()).getOffset() > baseOffset;
+  private boolean isAfterBase(StreamRecord stream, long number) {
+    return state.events().addressesAfter(stream, number - 1, 1).stream()
+            .findAny()
+            .orElseThrow(() -> state.missing("an event"))
+            .offset()
+        > baseOffset;
   }
 
   /**

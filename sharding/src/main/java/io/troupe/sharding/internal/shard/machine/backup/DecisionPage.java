@@ -28,9 +28,11 @@ record DecisionPage(ShardKeys keys, FrozenShard state, RecordPage page, ReadCut 
   /** Returns the beginning of the next of these sections that has any entry. */
   Optional<CutCursor> next() {
     return Stream.of(Section.LEFT_OUT, Section.ERASED)
-        .filter(section -> section.getNumber() > request.getFrom().getSectionValue())
+        .filter(section ->
+            !includes(request.getFrom().getSection())
+                || section.getNumber() > request.getFrom().getSectionValue())
         .filter(section -> section == Section.LEFT_OUT || !request.hasBase())
-        .filter(section -> state.first(prefixOf(section), prefixOf(section)).isPresent())
+        .filter(section -> state.hasAny(prefixOf(section)))
         .findFirst()
         .map(section -> CutCursor.newBuilder().setSection(section).build());
   }

@@ -4,12 +4,15 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
+import io.troupe.sharding.internal.proto.cut.CutCursor.Section;
 import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.cut.RoundBases;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.shard.machine.blocks.EventReader;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.MessageLite;
 import troupe.shaded.protobuf.Parser;
@@ -41,11 +45,14 @@ final class FrozenShard {
   private final ShardKeys keys;
   private final Frozen frozen;
   private final ShardSummary summary;
+  private final IntUnaryOperator limits;
+  private @Nullable EventReader events;
 
   /** Kept from one page to the next, while there is more to read of it. */
   private @Nullable StreamGroup streams;
 
-  FrozenShard(ShardKeys keys, Frozen frozen, ShardSummary summary) {
+  FrozenShard(ShardKeys keys, Frozen frozen, ShardSummary summary, IntUnaryOperator limits) {
+    this.limits = limits;
     this.keys = keys;
     this.frozen = frozen;
     this.summary = summary;
@@ -56,16 +63,26 @@ final class FrozenShard {
     Optional<Long> baseOffset = request.hasBase() ? offsetAt(request.getBase()) : Optional.empty();
     CutPage.Builder page = CutPage.newBuilder();
     if (request.hasFrom()) {
-      RecordPage records = new RecordPage(keys, this, page, request.getWithKeptEvents());
+      RecordPage records = new RecordPage(keys, this, page, request);
+      BlockPage blocks = new BlockPage(keys, this, page, RecordPage.lastOffsetOf(request));
+      Section section = request.getFrom().getSection();
       DecisionPage decisions = new DecisionPage(keys, this, records, request);
-      if (DecisionPage.includes(request.getFrom().getSection())) {
+      if (DecisionPage.includes(section)) {
         decisions.addAll();
+      } else if (section == Section.BLOCKS) {
+        blocks.addFrom(request.getFrom().getNumber());
       } else if (!request.hasBase()) {
         records.addAll(request.getFrom());
       } else {
         long generation = request.getBase().getGeneration();
         new ChangePage(keys, this, records, generation, baseOffset.orElseThrow())
             .addAll(request.getFrom());
+      }
+      if (request.getWithBlocks()
+          && !page.hasNext()
+          && section != Section.BLOCKS
+          && !DecisionPage.includes(section)) {
+        blocks.goOnAt(baseOffset.orElse(0L) + 1);
       }
       if (request.getWithDecisions() && !page.hasNext()) {
         decisions.next().ifPresent(page::setNext);
@@ -126,6 +143,22 @@ final class FrozenShard {
           return !isFull[0];
         });
     return new Batch(entries, !isFull[0]);
+  }
+
+  EventReader events() {
+    if (events == null) {
+      events = EventReader.of(new BlockKeys(keys), frozen);
+    }
+    return events;
+  }
+
+  /** See {@link Overlay#limit}. */
+  int limit(int usual) {
+    return limits.applyAsInt(usual);
+  }
+
+  boolean hasAny(byte[] prefix) {
+    return first(prefix, prefix).isPresent();
   }
 
   Frozen entries() {

@@ -114,7 +114,7 @@ public final class Holds {
             .setPassedOffset(counters.passed())
             .setClockShift(counters.shift())
             .build();
-    frozen.add(step.getCut(), new FrozenShard(keys, overlay.freeze(), summary));
+    frozen.add(step.getCut(), new FrozenShard(keys, overlay.freeze(), summary, overlay::limit));
   }
 
   private void release() {

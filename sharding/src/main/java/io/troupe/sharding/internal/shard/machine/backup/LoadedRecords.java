@@ -10,24 +10,28 @@ import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
-import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.blocks.EventAddress;
+import io.troupe.sharding.internal.shard.machine.blocks.EventLog;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
+import io.troupe.sharding.internal.shard.machine.blocks.StagedEvents;
+import io.troupe.sharding.internal.shard.machine.blocks.StreamIndex;
 import io.troupe.sharding.internal.shard.machine.purge.DeletedEventsPurge;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.Events;
 import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
-import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
 import io.troupe.sharding.internal.shard.machine.records.StateIndex;
 import io.troupe.sharding.internal.shard.machine.records.Streams;
 import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.views.LeftOutDecisions;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -43,7 +47,9 @@ public final class LoadedRecords {
   private final Counters counters;
   private final Digest digest;
   private final Events events;
-  private final OffsetIndex offsetIndex;
+  private final EventLog log;
+  private final StagedEvents staged;
+  private final StreamIndex addresses;
   private final StateIndex stateIndex;
   private final DeletedEventsPurge purge;
   private final Streams streams;
@@ -56,7 +62,8 @@ public final class LoadedRecords {
       Counters counters,
       Digest digest,
       Events events,
-      OffsetIndex offsetIndex,
+      EventLog log,
+      StagedEvents staged,
       StateIndex stateIndex,
       DeletedEventsPurge purge,
       Streams streams,
@@ -68,7 +75,9 @@ public final class LoadedRecords {
     this.counters = counters;
     this.digest = digest;
     this.events = events;
-    this.offsetIndex = offsetIndex;
+    this.log = log;
+    this.staged = staged;
+    this.addresses = new StreamIndex(new BlockKeys(keys), overlay);
     this.stateIndex = stateIndex;
     this.purge = purge;
     this.streams = streams;
@@ -91,6 +100,7 @@ public final class LoadedRecords {
     boolean replacesNothing = batch.getIsOfFullBackup(); // saves a search for older records
     switch (record.getBodyCase()) {
       case HISTORY -> load(record.getHistory(), batch.getKeepsCuts());
+      case BLOCK -> log.append(record.getBlock().getBlock());
       case SNAPSHOT -> load(record.getSnapshot(), replacesNothing);
       case DELETED_SNAPSHOTS -> load(record.getDeletedSnapshots());
       case STATE -> load(record.getState(), replacesNothing);
@@ -106,8 +116,21 @@ public final class LoadedRecords {
     }
   }
 
+  /**
+   * Packs some of the events that have come without a block, and returns whether there were any.
+   */
+  boolean packSome() {
+    return staged.packSome() > 0;
+  }
+
   private void load(History history, boolean keepsCuts) {
     String id = history.getPersistenceId();
+    List<PackedEvent> unpacked =
+        history.getEventsList().stream().map(it -> PackedEvent.of(id, it)).toList();
+    unpacked.forEach(staged::add);
+    if (history.getHighest() == 0 && !unpacked.isEmpty()) {
+      return; // they come from a block, and another history has their addresses
+    }
     StreamRecord before = streams.get(id);
     if (history.getHighest() == 0 && history.getSkippedTo() == before.getSkippedTo()) {
       return;
@@ -132,22 +155,15 @@ public final class LoadedRecords {
       events.leaveToPurge(before);
       purge.wake();
     }
-    byte[] ofType = keys.ofType(EntityTypes.of(id));
-    for (EventRecord record : history.getEventsList()) {
-      long number = record.getEvent().getSequenceNr();
-      if (number > goneTo) {
-        OffsetIndex.Position position =
-            new OffsetIndex.Position(record.getOffset(), stream.getNumber(), number);
-        overlay.put(keys.event(stream.getNumber(), number), record);
-        offsetIndex.addRestored(ofType, position);
-        record
-            .getEvent()
-            .getTagsList()
-            .forEach(tag -> offsetIndex.addRestored(keys.tagged(tag), position));
-      }
-      if (number == stream.getNewest()) {
-        stream.setWriter(record.getWriter());
-      }
+    if (unpacked.isEmpty()) {
+      addresses.add(stream, EventAddress.decode(history.getAddresses()));
+    } else { // such histories may come in any order
+      addresses.putGroups(stream.getNumber(), unpacked.stream().map(PackedEvent::address).toList());
+    }
+    if (!history.getWriter().isEmpty()) {
+      stream.setWriter(history.getWriter());
+    } else if (!unpacked.isEmpty() && unpacked.getLast().sequenceNr() == stream.getNewest()) {
+      stream.setWriter(history.getEventsList().getLast().getWriter());
     }
     StreamRecord after = Events.withoutPassedSkip(stream);
     digest.add(after);

@@ -171,6 +171,9 @@ public final class Loading {
   }
 
   private void open(Opening opening) {
+    while (records.packSome()) {
+      // Only a small restore of an earlier release, through the log, leaves events unpacked.
+    }
     counters.pass(opening.getPassedOffset());
     counters.shiftBy(opening.getClockShift());
     recent.stop(); // it has not seen what was loaded

@@ -8,17 +8,23 @@ import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutCursor.Section;
 import io.troupe.sharding.internal.proto.cut.CutPage;
+import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenShard.Batch;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenShard.Entry;
+import io.troupe.sharding.internal.shard.machine.blocks.EventAddress;
+import io.troupe.sharding.internal.shard.machine.records.Events;
+import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -33,15 +39,20 @@ final class RecordPage {
   /** A page ends with the record that reaches this size. */
   private static final int FULL_BYTES = 96 << 10;
 
+  private static final int ADDRESSES_IN_RECORD = 512;
+
   private final ShardKeys keys;
   private final RowKeys rowKeys;
   private final FrozenShard state;
   private final CutPage.Builder page;
-  private final boolean withKeptEvents;
+  private final ReadCut request;
   private long bytes;
 
-  RecordPage(ShardKeys keys, FrozenShard state, CutPage.Builder page, boolean withKeptEvents) {
-    this.withKeptEvents = withKeptEvents;
+  /** Whether an event has found no room. */
+  private boolean isClosed;
+
+  RecordPage(ShardKeys keys, FrozenShard state, CutPage.Builder page, ReadCut request) {
+    this.request = request;
     this.keys = keys;
     this.rowKeys = new RowKeys(keys);
     this.state = state;
@@ -58,7 +69,7 @@ final class RecordPage {
           case REMEMBERED -> addEach(from, keys.allRemembered(), this::addRemembered);
           case RECEIPTS -> addEach(from, rowKeys.allReceipts(), this::addReceipt);
           case DELIVERIES -> addEach(from, rowKeys.allDeliveries(), this::addDelivery);
-          case LEFT_OUT, ERASED, UNRECOGNIZED ->
+          case LEFT_OUT, ERASED, BLOCKS, UNRECOGNIZED ->
               throw new IllegalArgumentException(
                   "a query of a later release of Troupe: upgrade this node");
         };
@@ -76,14 +87,15 @@ final class RecordPage {
   /** Adds histories of one group of streams, and returns whether those were the last of all. */
   private boolean addHistories(CutCursor from) {
     StreamGroup group = state.streams(from);
-    for (StreamGroup.Member stream : group.from(from.getStream())) {
-      if (stream.newest() == 0 && stream.skippedTo() == 0) {
+    for (StreamGroup.Member member : group.from(from.getStream())) {
+      StreamRecord stream = state.require(keys.stream(member.id()), StreamRecord.parser());
+      if (Events.highest(stream) == 0) {
         continue; // a copy has taken its skip back, which only an increment must tell
       }
-      long first = stream.number() == from.getStream() ? from.getNumber() : 0;
-      Optional<Long> rest = isFull() ? Optional.of(first) : addHistory(stream, first);
+      long first = member.number() == from.getStream() ? from.getNumber() : 0;
+      Optional<Long> rest = isFull() ? Optional.of(first) : addHistory(member.id(), stream, first);
       if (rest.isPresent()) {
-        page.setNext(group.cursorAt(stream, rest.get()));
+        page.setNext(group.cursorAt(member, rest.get()));
         return false;
       }
     }
@@ -171,61 +183,87 @@ final class RecordPage {
   }
 
   /**
-   * Adds the events of an id from a sequence number on, and returns the number at which the next
-   * page goes on. Each event names the one before it, so that a missing one is noticed.
+   * Adds the events of an id from a sequence number on, or their addresses, and returns the number
+   * at which the next page goes on.
    */
-  Optional<Long> addHistory(StreamGroup.Member stream, long from) {
-    if (stream.number() == 0) { // claimed only
+  Optional<Long> addHistory(String id, StreamRecord stream, long from) {
+    if (stream.getNumber() == 0) { // claimed only
       return Optional.empty();
     }
-    History.Builder history =
-        History.newBuilder()
-            .setPersistenceId(stream.id())
-            .setHighest(stream.newest())
-            .setSkippedTo(stream.skippedTo())
-            .setDeletedTo(stream.deletedTo())
-            .setIsCut(stream.isCut());
-    if (leftOutTo(stream) < stream.deletedTo()) {
-      history.setKeptAfter(leftOutTo(stream));
+    long last = Math.max(from - 1, leftOutTo(stream));
+    do {
+      History.Builder history =
+          History.newBuilder()
+              .setPersistenceId(id)
+              .setHighest(stream.getNewest())
+              .setSkippedTo(stream.getSkippedTo())
+              .setDeletedTo(stream.getDeletedTo())
+              .setIsCut(stream.getIsCut());
+      if (leftOutTo(stream) < stream.getDeletedTo()) {
+        history.setKeptAfter(leftOutTo(stream));
+      }
+      if (last < stream.getNewest()) {
+        List<EventAddress> addresses =
+            state.events().addressesAfter(stream, last, state.limit(ADDRESSES_IN_RECORD));
+        if (addresses.isEmpty()) {
+          throw state.missing("an event");
+        }
+        last =
+            request.getWithBlocks()
+                ? addAddresses(history.setWriter(stream.getWriter()), last, addresses)
+                : addEvents(history, last, addresses);
+      }
+      add(BackupRecord.newBuilder().setHistory(history));
+    } while (last < stream.getNewest() && !isFull());
+    return last < stream.getNewest() ? Optional.of(last + 1) : Optional.empty();
+  }
+
+  /** Returns the last sequence number that is dealt with. */
+  private long addAddresses(History.Builder history, long after, List<EventAddress> addresses) {
+    long last = after;
+    for (EventAddress address : addresses) {
+      if (address.sequenceNr() > last + 1) {
+        requireNext(state.events().require(address).record(), last);
+      }
+      last = address.sequenceNr();
     }
-    long[] last = {Math.max(from - 1, leftOutTo(stream))};
-    long[] historyBytes = {0};
-    boolean[] isCutShort = {false};
-    byte[] prefix = keys.events(stream.number());
-    if (last[0] < stream.newest()) {
-      state
-          .entries()
-          .scan(
-              keys.event(stream.number(), last[0] + 1),
-              (key, value) -> {
-                if (!ShardKeys.hasPrefix(key, prefix)) {
-                  return false;
-                }
-                historyBytes[0] += value.remaining();
-                isCutShort[0] =
-                    history.getEventsCount() > 0 && bytes + historyBytes[0] > FULL_BYTES;
-                if (isCutShort[0]) {
-                  return false;
-                }
-                EventRecord event = Overlay.parse(value, EventRecord.parser());
-                if (event.getPrevious() > last[0]) {
-                  throw state.missing("an event");
-                }
-                history.addEvents(event);
-                last[0] = ShardKeys.lastLong(key);
-                return last[0] < stream.newest();
-              });
+    history.setAddresses(
+        EventAddress.encode(
+            addresses.stream().filter(it -> it.offset() <= lastOffsetOf(request)).toList()));
+    return last;
+  }
+
+  static long lastOffsetOf(ReadCut request) {
+    return request.hasLastOffset() ? request.getLastOffset() : Long.MAX_VALUE;
+  }
+
+  /** Adds one event at least, and returns the sequence number of the last. */
+  private long addEvents(History.Builder history, long after, List<EventAddress> addresses) {
+    long last = after;
+    long room = FULL_BYTES - bytes;
+    for (EventAddress address : addresses) {
+      room -= address.bytes();
+      if (room < 0 && last > after) {
+        isClosed = true;
+        break;
+      }
+      history.addEvents(requireNext(state.events().require(address).record(), last));
+      last = address.sequenceNr();
     }
-    if (last[0] < stream.newest() && !isCutShort[0]) {
+    return last;
+  }
+
+  /** Each event names the one before it, so that a missing one is noticed. */
+  private EventRecord requireNext(EventRecord event, long last) {
+    if (event.getPrevious() > last) {
       throw state.missing("an event");
     }
-    add(BackupRecord.newBuilder().setHistory(history));
-    return isCutShort[0] ? Optional.of(last[0] + 1) : Optional.empty();
+    return event;
   }
 
   /** Returns the sequence number up to which no page has a stream's events. */
-  long leftOutTo(StreamGroup.Member stream) {
-    return withKeptEvents ? stream.goneTo() : stream.deletedTo();
+  long leftOutTo(StreamRecord stream) {
+    return request.getWithKeptEvents() ? KeptEvents.goneTo(stream) : stream.getDeletedTo();
   }
 
   void addSnapshot(String id, Snapshot snapshot) {
@@ -247,6 +285,6 @@ final class RecordPage {
   }
 
   boolean isFull() {
-    return bytes >= FULL_BYTES;
+    return isClosed || bytes >= FULL_BYTES;
   }
 }

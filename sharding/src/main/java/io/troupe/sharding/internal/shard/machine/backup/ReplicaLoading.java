@@ -70,8 +70,9 @@ final class ReplicaLoading {
       }
     }
     boolean isComplete = loaded.clone().setIsConfirmed(true).build().equals(step.getConfirm());
-    boolean isPending = isComplete && !confirm(write);
-    return loaded.clone().setIsPending(isPending).build();
+    boolean isPacking = isComplete && !isMarked && records.packSome();
+    boolean isPending = isPacking || (isComplete && !confirm(write));
+    return loaded.clone().setIsPending(isPending).setIsPacking(isPacking).build();
   }
 
   /** Returns whether the records and their confirmation would survive a crash. */

@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.shard.machine.backup;
 import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
-import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
@@ -17,8 +16,8 @@ import troupe.shaded.protobuf.ByteString;
 
 /**
  * The streams of as many neighbouring persistence ids as fit into a few megabytes, sorted by their
- * numbers. Their events lie in that order, and reading the next entry costs a fraction of a search.
- * All replicas form the same groups. Immutable.
+ * numbers. Their addresses lie in that order, and neighbours often share a block. All replicas form
+ * the same groups. Immutable.
  *
  * <p>A cursor within a group also fits a later cut. There the group lacks the streams that have
  * begun meanwhile, which are changes since the earlier cut.
@@ -29,26 +28,7 @@ final class StreamGroup {
   /** About how many bytes of memory a stream takes beyond its id. */
   private static final int STREAM_BYTES = 150;
 
-  /** The part of a {@link StreamRecord} that a backup needs. See {@link KeptEvents#goneTo}. */
-  record Member(
-      String id,
-      long number,
-      long newest,
-      long skippedTo,
-      long deletedTo,
-      long goneTo,
-      boolean isCut) {
-    static Member of(String id, StreamRecord stream) {
-      return new Member(
-          id,
-          stream.getNumber(),
-          stream.getNewest(),
-          stream.getSkippedTo(),
-          stream.getDeletedTo(),
-          KeptEvents.goneTo(stream),
-          stream.getIsCut());
-    }
-  }
+  record Member(String id, long number) {}
 
   private final ByteString from;
   private final NavigableMap<Long, Member> byNumber = new TreeMap<>();
@@ -82,7 +62,7 @@ final class StreamGroup {
     lastKey = key;
     StreamRecord stream = Overlay.parse(value, StreamRecord.parser());
     if (stream.getNumber() != 0 && stream.getNumber() <= lastStream) { // 0: it is claimed only
-      byNumber.put(stream.getNumber(), Member.of(ShardKeys.idInState(key), stream));
+      byNumber.put(stream.getNumber(), new Member(ShardKeys.idInState(key), stream.getNumber()));
     }
   }
 

@@ -1,30 +1,34 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
-import io.troupe.persistence.database.StateDatabase;
-import io.troupe.sharding.internal.proto.store.EventRecord;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.blocks.DeadEvents;
+import io.troupe.sharding.internal.shard.machine.blocks.EventAddress;
+import io.troupe.sharding.internal.shard.machine.blocks.StreamIndex;
 import io.troupe.sharding.internal.shard.machine.records.Events;
 import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
-import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Removes deleted events from a replica's disk, in small steps between the commands, so that a
- * large deletion holds up nobody. Each replica does this at its own time; no reader can tell. Not
- * thread-safe.
+ * Marks deleted events as {@link DeadEvents}, and then has {@link FreedSpace} judge whether to take
+ * them off the disk. It works in small steps between the commands, so that a large deletion holds
+ * up nobody. Each replica does this at its own time; no reader can tell. Not thread-safe.
  */
 public final class DeletedEventsPurge {
-  /** A stream with deleted events on disk, and the sequence number up to which they are gone. */
+  static final int EVENTS_IN_STEP = 1_000;
+  private static final int STREAMS_IN_STEP = 200;
+
+  /** A stream with deleted events, and the sequence number up to which they are marked. */
   private record Work(long stream, long purgedTo) {}
 
   private final ShardKeys keys;
-  private final StateDatabase database;
   private final Overlay overlay;
   private final Events events;
-  private final OffsetIndex offsetIndex;
+  private final StreamIndex addresses;
+  private final DeadEvents dead;
   private final FreedSpace space;
 
   /** Steps go round the streams, so that none passes over the keys that earlier ones deleted. */
@@ -36,18 +40,13 @@ public final class DeletedEventsPurge {
   private boolean hasEvents = true;
 
   public DeletedEventsPurge(
-      ShardKeys keys,
-      StateDatabase database,
-      Overlay overlay,
-      Events events,
-      OffsetIndex offsetIndex,
-      FreedSpace space) {
+      ShardKeys keys, Overlay overlay, Events events, DeadEvents dead, FreedSpace space) {
     this.space = space;
     this.keys = keys;
-    this.database = database;
     this.overlay = overlay;
     this.events = events;
-    this.offsetIndex = offsetIndex;
+    this.addresses = new StreamIndex(new BlockKeys(keys), overlay);
+    this.dead = dead;
   }
 
   /** Events may have been deleted. */
@@ -62,41 +61,46 @@ public final class DeletedEventsPurge {
   }
 
   /**
-   * Removes some events, and has the database give space back when all are removed.
+   * Marks some events, and gives space back when all are marked. A sweep goes on meanwhile, so that
+   * it ends under constant deletions too.
    *
    * @param write writes the overlay
    */
   public void step(Runnable write) {
-    write.run();
     if (hasEvents) {
-      removeEvents();
-      write.run();
+      markEvents();
     }
-    if (!hasEvents) {
-      space.compactIfWorthwhile();
-      write.run();
+    if (!hasEvents || space.isSweeping()) {
+      space.reclaimIfWorthwhile(write);
     }
+    write.run();
   }
 
-  private void removeEvents() {
+  private void markEvents() {
     isRoundComplete |= nextStream == 0;
     List<Work> pending = pending();
-    PurgeStep removed = new PurgeStep(keys, overlay);
+    int room = overlay.limit(EVENTS_IN_STEP);
     for (Work work : pending) {
       nextStream = work.stream();
-      String id = events.persistenceIdOf(work.stream());
-      long goneTo = KeptEvents.goneTo(events.stream(id));
-      long purgedTo = work.purgedTo();
-      if (purgedTo < goneTo && removed.hasRoom()) {
-        purgedTo = remove(id, work.stream(), purgedTo, goneTo, removed);
+      StreamRecord stream = events.stream(events.persistenceIdOf(work.stream()));
+      long goneTo = KeptEvents.goneTo(stream);
+      List<EventAddress> gone =
+          addresses.after(stream, work.purgedTo(), room).stream()
+              .filter(it -> it.sequenceNr() <= goneTo)
+              .toList();
+      for (EventAddress event : gone) {
+        dead.mark(work.stream(), event);
+        overlay.freed(event.bytes());
       }
-      if (purgedTo < goneTo) {
+      room -= gone.size();
+      long purgedTo = room > 0 ? goneTo : gone.getLast().sequenceNr();
+      addresses.dropGroups(work.stream(), work.purgedTo(), purgedTo);
+      if (room == 0) {
         overlay.putLongs(keys.purged(work.stream()), purgedTo);
         break;
       }
       overlay.delete(keys.purged(work.stream()));
     }
-    removed.removeFrom(offsetIndex);
     if (pending.isEmpty()) {
       nextStream = 0;
       hasEvents = !isRoundComplete;
@@ -105,36 +109,12 @@ public final class DeletedEventsPurge {
 
   private List<Work> pending() {
     List<Work> pending = new ArrayList<>();
-    database.scan(
+    overlay.scan(
         keys.purged(nextStream),
+        keys.allPurged(),
         (key, value) ->
-            ShardKeys.hasPrefix(key, keys.allPurged())
-                && pending.add(new Work(ShardKeys.lastLong(key), value.getLong(0)))
-                && pending.size() < PurgeStep.MAX_EVENTS);
+            pending.add(new Work(ShardKeys.lastLong(key), value.getLong(0)))
+                && pending.size() < STREAMS_IN_STEP);
     return pending;
-  }
-
-  /**
-   * Removes the events after a sequence number while the step has room, and returns up to where the
-   * events are gone. Sequence numbers have gaps, which are large where a copied journal begins.
-   *
-   * <p>The events are read in one scan. A lookup of each would read a block of each level of
-   * LevelDB again, and a block with a large object is too large for LevelDB's cache.
-   */
-  private long remove(String persistenceId, long stream, long after, long to, PurgeStep removed) {
-    String entityType = EntityTypes.of(persistenceId);
-    byte[] prefix = keys.events(stream);
-    long[] last = {after};
-    database.scan(
-        keys.event(stream, after + 1),
-        (key, value) -> {
-          if (!ShardKeys.hasPrefix(key, prefix) || ShardKeys.lastLong(key) > to) {
-            return false;
-          }
-          removed.add(entityType, key, Overlay.parse(value, EventRecord.parser()));
-          last[0] = ShardKeys.lastLong(key);
-          return last[0] < to && removed.hasRoom();
-        });
-    return removed.hasRoom() ? to : last[0];
   }
 }

@@ -7,9 +7,9 @@ import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
 import io.troupe.sharding.internal.shard.machine.records.CommandTraits;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.Events;
 import io.troupe.sharding.internal.shard.machine.records.Replies;
 import io.troupe.sharding.internal.shard.machine.records.Snapshots;
@@ -70,7 +70,7 @@ public record ErasedIds(
     }
     if (stream.getNumber() != 0) {
       overlay.delete(keys.name(stream.getNumber()));
-      erasedEvents.add(stream.getNumber(), EntityTypes.of(id));
+      erasedEvents.add(stream.getNumber());
     }
     if (!command.getIsOfCopy()) {
       events.noteErased(id, stream.getNumber());

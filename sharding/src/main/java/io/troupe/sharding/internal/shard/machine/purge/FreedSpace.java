@@ -1,16 +1,22 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
+import io.troupe.sharding.internal.shard.machine.rows.Sweep;
+
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.base.DiskRoom;
+import io.troupe.sharding.internal.shard.machine.blocks.DeadEvents;
+import io.troupe.sharding.internal.shard.machine.blocks.EventLog;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Has the database give back the space of deleted data, once that is worth a compaction. The count
- * is stored, so that it outlives a restart. Each replica has its own. Not thread-safe.
+ * Gives back the space of deleted data, once that is worth a sweep of the {@link DeadEvents} and a
+ * compaction. The count is stored, so that it outlives a restart. Each replica has its own. Not
+ * thread-safe.
  */
 public final class FreedSpace {
   /** Less than this is left to the database's own compactions. */
@@ -28,6 +34,8 @@ public final class FreedSpace {
   private final StateDatabase database;
   private final Overlay overlay;
   private final Digest digest;
+  private final EventLog log;
+  private final DeadEvents dead;
   private final Supplier<DiskRoom> room;
 
   /** These are values of {@link Overlay#freedBytes}; below 0 for what an earlier machine freed. */
@@ -44,12 +52,21 @@ public final class FreedSpace {
   /** Whether that compaction was requested before a restart, which may have cancelled it. */
   private boolean mayBeCancelled;
 
+  private DeadEvents.@Nullable Sweep sweep;
+
+  /** The value of {@link Overlay#freedBytes} when the sweep began. */
+  private long sweptBytes;
+
   public FreedSpace(
       ShardKeys keys,
       StateDatabase database,
       Overlay overlay,
       Digest digest,
+      EventLog log,
+      DeadEvents dead,
       Supplier<DiskRoom> room) {
+    this.log = log;
+    this.dead = dead;
     this.room = room;
     this.keys = keys;
     this.database = database;
@@ -67,6 +84,7 @@ public final class FreedSpace {
     requestedBytes = stored.getLong();
     sizeAtRequest = stored.getLong();
     mayBeCancelled = requestedBytes > 0;
+    sweep = null;
   }
 
   /** Stores the count if it has grown. Call it before the overlay is written. */
@@ -84,9 +102,10 @@ public final class FreedSpace {
     }
   }
 
-  /** Returns whether {@link #compactIfWorthwhile} has something to decide. */
+  /** Returns whether {@link #reclaimIfWorthwhile} has something to decide or to do. */
   boolean hasWork() {
-    return mayBeCancelled
+    return isSweeping()
+        || mayBeCancelled
         || isUrgent()
         || overlay.freedBytes() - consideredBytes >= MIN_BYTES_TO_COMPACT;
   }
@@ -96,34 +115,70 @@ public final class FreedSpace {
     return room.get() == DiskRoom.SHORT && overlay.freedBytes() - compactedBytes >= BYTES_TO_STORE;
   }
 
+  boolean isSweeping() {
+    return sweep != null;
+  }
+
+  /**
+   * @param write writes the overlay
+   */
+  void reclaimIfWorthwhile(Runnable write) {
+    if (sweep == null) {
+      decide();
+    }
+    if (sweep == null) {
+      return;
+    }
+    boolean isSwept = sweep.step();
+    write.run();
+    if (isSwept) {
+      sweep = null;
+      dead.read();
+      requestedBytes = Math.max(1, sweptBytes - compactedBytes);
+      compactedBytes = sweptBytes;
+      sizeAtRequest = keys.sizeIn(database);
+      put();
+      compact();
+    } else if (room.get()
+        != DiskRoom.AMPLE) { // the disk may lack room for the old and the new blocks
+      compact(keys.allBlocks());
+    }
+  }
+
   /**
    * A compaction that may have been cancelled is repeated once, unless the shard has shrunk. While
    * the disk is short of room, it is repeated after each restart.
    */
-  void compactIfWorthwhile() {
+  private void decide() {
     consideredBytes = overlay.freedBytes();
     long freed = consideredBytes - compactedBytes;
-    if (freed < MIN_BYTES_TO_COMPACT && !mayBeCancelled && !isUrgent()) {
-      return;
-    }
-    byte[] end = new ShardKeys(keys.shard() + 1).all();
-    long size = database.approximateBytes(keys.all(), end);
     int share = room.get() == DiskRoom.AMPLE ? SHARE_TO_COMPACT : SHARE_ON_LOW_DISK;
-    boolean isWorthwhile =
-        isUrgent()
-            || (freed >= MIN_BYTES_TO_COMPACT && freed >= size / share)
-            || (mayBeCancelled && room.get() == DiskRoom.SHORT);
-    boolean isRepeated =
-        mayBeCancelled && size >= sizeAtRequest - Math.min(requestedBytes, sizeAtRequest) / 2;
-    if (isWorthwhile || isRepeated) {
-      database.compact(keys.all(), end);
-      compactedBytes = consideredBytes;
-    }
-    if (isWorthwhile || mayBeCancelled) {
-      requestedBytes = isWorthwhile ? Math.max(1, freed) : 0;
-      sizeAtRequest = size;
-      mayBeCancelled = false;
+    if (isUrgent()
+        || (freed >= MIN_BYTES_TO_COMPACT && freed >= unpackedSize() / share)
+        || (mayBeCancelled && room.get() == DiskRoom.SHORT)) {
+      sweep = dead.sweep(_ -> true);
+      sweptBytes = consideredBytes;
+    } else if (mayBeCancelled) {
+      if (keys.sizeIn(database) >= sizeAtRequest - Math.min(requestedBytes, sizeAtRequest) / 2) {
+        compact();
+      }
+      requestedBytes = 0;
       put();
     }
+    mayBeCancelled = false;
+  }
+
+  /** Deleted events count with the size that they had before they were packed. */
+  private long unpackedSize() {
+    return log.clearBytes()
+        + database.approximateBytes(keys.all(), ShardKeys.afterAllWith(keys.all()));
+  }
+
+  private void compact() {
+    keys.prefixes().forEach(this::compact);
+  }
+
+  private void compact(byte[] prefix) {
+    database.compact(prefix, ShardKeys.afterAllWith(prefix));
   }
 }

@@ -29,13 +29,6 @@ public final class Counters {
   private long shift;
 
   /**
-   * The entry of {@link OffsetIndex} of the newest event, and how many events were counted in it.
-   */
-  private long entry;
-
-  private int inEntry;
-
-  /**
    * @param shards how many there are in all
    */
   public Counters(ShardKeys keys, int shards, Overlay overlay) {
@@ -53,9 +46,6 @@ public final class Counters {
     Optional<ByteBuffer> stored = overlay.get(keys.counters());
     stream = stored.map(bytes -> bytes.getLong(0)).orElse(0L);
     ticks = stored.map(bytes -> bytes.getLong(Long.BYTES)).orElse(0L);
-    Optional<ByteBuffer> counted = stored.filter(bytes -> bytes.limit() > 2 * Long.BYTES);
-    entry = counted.map(bytes -> bytes.getLong(2 * Long.BYTES)).orElse(0L);
-    inEntry = counted.map(bytes -> (int) bytes.getLong(3 * Long.BYTES)).orElse(0);
     shift = overlay.get(keys.clockShift()).map(bytes -> bytes.getLong(0)).orElse(0L);
   }
 
@@ -77,22 +67,11 @@ public final class Counters {
 
   /** Stores the numbers. Call it before the changes that need them are written. */
   public void store() {
-    if (inEntry == 0) {
-      overlay.putLongs(keys.counters(), stream, ticks);
-    } else {
-      overlay.putLongs(keys.counters(), stream, ticks, entry, inEntry);
-    }
+    overlay.putLongs(keys.counters(), stream, ticks);
   }
 
-  /**
-   * Counts the event of the last offset, and returns its number in its entry of {@link
-   * OffsetIndex}.
-   */
-  int countInEntry() {
-    long now = ticks / OffsetIndex.TICKS_OF_ENTRY;
-    inEntry = now == entry ? inEntry + 1 : 1;
-    entry = now;
-    return inEntry;
+  public int shards() {
+    return shards;
   }
 
   /** Returns how many persistence ids have got a number. */

@@ -18,11 +18,18 @@ import io.troupe.sharding.internal.proto.store.KeptDeletions;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
-import io.troupe.sharding.internal.shard.machine.records.OffsetIndex.Position;
+import io.troupe.sharding.internal.shard.machine.blocks.EventAddress;
+import io.troupe.sharding.internal.shard.machine.blocks.EventLog;
+import io.troupe.sharding.internal.shard.machine.blocks.EventReader;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
+import io.troupe.sharding.internal.shard.machine.blocks.StreamIndex;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -45,7 +52,8 @@ public final class Events {
   private final Overlay overlay;
   private final Streams streams;
   private final Counters counters;
-  private final OffsetIndex offsetIndex;
+  private final EventLog log;
+  private final StreamIndex addresses;
   private final Digest digest;
   private final RecentChanges recent;
   private final ChangeIndex changes;
@@ -60,7 +68,7 @@ public final class Events {
       Overlay overlay,
       Streams streams,
       Counters counters,
-      OffsetIndex offsetIndex,
+      EventLog log,
       Digest digest,
       RecentChanges recent,
       ChangeIndex changes) {
@@ -71,9 +79,10 @@ public final class Events {
     this.overlay = overlay;
     this.streams = streams;
     this.counters = counters;
-    this.offsetIndex = offsetIndex;
+    this.log = log;
+    this.addresses = new StreamIndex(new BlockKeys(keys), overlay);
     this.owners = new TypeOwners(keys, overlay, digest);
-    this.kept = new KeptEvents(keys, overlay);
+    this.kept = new KeptEvents(keys, overlay, log);
   }
 
   /** Takes from the database what is kept in memory, too. */
@@ -350,11 +359,12 @@ public final class Events {
   void store(Append append, StreamRecord stream, long copiedFrom) {
     String id = append.getPersistenceId();
     StreamRecord.Builder next = numbered(id, stream).setCopiedFrom(copiedFrom);
-    for (int i = 0; i < append.getEventsCount(); i++) {
-      Event event = append.getEvents(i);
-      put(next.getNumber(), event, next.getNewest(), append);
+    List<EventAddress> stored = new ArrayList<>(append.getEventsCount());
+    for (Event event : append.getEventsList()) {
+      stored.add(put(next.getNumber(), event, next.getNewest(), append));
       next.setNewest(event.getSequenceNr());
     }
+    addresses.add(next, stored);
     put(id, next.setWriter(append.getWriter()).setIsClaimed(false).clearGuests());
     recent.add(counters.passed(), append, stream.getNumber() == 0);
   }
@@ -376,25 +386,19 @@ public final class Events {
     return refusal.orElse(Replies.DONE);
   }
 
-  private void put(long stream, Event event, long previous, Append append) {
-    long offset = counters.nextOffset(append.getClock());
-    offsetIndex.add(
-        EntityTypes.of(append.getPersistenceId()),
-        event.getTagsList(),
-        new Position(offset, stream, event.getSequenceNr()),
-        digest.isKept() ? counters.countInEntry() : 0);
-    byte[] key = keys.event(stream, event.getSequenceNr());
-    byte[] value =
+  private EventAddress put(long stream, Event event, long previous, Append append) {
+    EventRecord record =
         EventRecord.newBuilder()
             .setEvent(event)
             .setPrevious(previous)
             .setWriter(append.getWriter())
-            .setOffset(offset)
-            .build()
-            .toByteArray();
-    digest.add(key);
-    digest.add(value);
-    overlay.put(key, value);
+            .setOffset(counters.nextOffset(append.getClock()))
+            .build();
+    PackedEvent packed = PackedEvent.of(append.getPersistenceId(), record);
+    digest.add(keys.event(stream, event.getSequenceNr()));
+    digest.add(packed.encodedRecord());
+    log.append(packed);
+    return packed.address();
   }
 
   private Optional<String> refusal(Append append, StreamRecord stream) {
@@ -444,13 +448,14 @@ public final class Events {
     if (append.getWriter().equals(stream.getWriter())) {
       return last <= stream.getNewest();
     }
+    EventReader reader = log.reader();
     for (Event event : append.getEventsList()) {
       boolean isSame =
           event.getSequenceNr() > stream.getDeletedTo()
-              && overlay
-                  .get(keys.event(stream.getNumber(), event.getSequenceNr()), EventRecord.parser())
-                  .filter(record -> record.getWriter().equals(append.getWriter()))
-                  .isPresent();
+              && reader.addressesAfter(stream, event.getSequenceNr() - 1, 1).stream()
+                  .anyMatch(it ->
+                      it.sequenceNr() == event.getSequenceNr()
+                          && reader.require(it).record().getWriter().equals(append.getWriter()));
       if (!isSame) {
         return false;
       }
@@ -489,10 +494,7 @@ public final class Events {
     return Replies.DONE;
   }
 
-  /**
-   * Lets the events of some deletions go. An increment need not tell of that: a restored store
-   * releases them again.
-   */
+  /** Lets the events of some deletions go. */
   public Reply release(KeptDeletions released) {
     for (KeptDeletion deletion : released.getDeletionsList()) {
       overlay
@@ -507,7 +509,7 @@ public final class Events {
     StreamRecord stream = stream(id);
     if (to > KeptEvents.goneTo(stream)) {
       leaveToPurge(stream);
-      put(id, KeptEvents.keepAfter(to, stream.toBuilder()));
+      put(id, KeptEvents.keepAfter(to, changing(id, stream)));
     }
   }
 
@@ -562,7 +564,7 @@ public final class Events {
   private StreamRecord.Builder numbered(String id, StreamRecord stream) {
     StreamRecord.Builder next = changing(id, stream);
     if (stream.getNumber() == 0) { // claimed at most
-      next.setNumber(counters.nextStream());
+      next.setNumber(counters.nextStream()).setBeginsAfter(counters.passed());
       overlay.put(keys.name(next.getNumber()), id.getBytes(UTF_8));
     }
     return next;
@@ -582,9 +584,19 @@ public final class Events {
     streams.put(persistenceId, record);
   }
 
-  /** Removes the record of a persistence id. */
+  /** Removes the record of a persistence id. Its addresses stay for the purge. */
   public void erase(String persistenceId) {
+    addresses.detach(stream(persistenceId));
     streams.put(persistenceId, StreamRecord.getDefaultInstance());
+  }
+
+  /**
+   * Returns whether an event in a block is of an id's present stream, and after a sequence number.
+   */
+  public static boolean hasAfter(StreamRecord stream, long sequenceNr, PackedEvent event) {
+    return stream.getNumber() != 0
+        && event.offset() > stream.getBeginsAfter()
+        && event.sequenceNr() > sequenceNr;
   }
 
   /** Returns whether the shard has ever erased a persistence id. */
@@ -609,17 +621,6 @@ public final class Events {
   /** Returns whether the id was erased, and no actor has begun to recover since. */
   boolean isErased(String id) {
     return stream(id).equals(StreamRecord.getDefaultInstance()) && erasedNumber(id).isPresent();
-  }
-
-  /**
-   * Returns the persistence id of a stream; empty if that is erased, and its events are not gone
-   * yet.
-   */
-  Optional<String> unlessErased(long stream) {
-    Optional<String> id = overlay.get(keys.name(stream)).map(Events::nameIn);
-    return id.isPresent() || overlay.get(keys.erasedStream(stream)).isPresent()
-        ? id
-        : Optional.of(persistenceIdOf(stream));
   }
 
   /** Returns the persistence id that a stream's number stands for. */

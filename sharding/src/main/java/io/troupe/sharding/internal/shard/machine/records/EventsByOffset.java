@@ -1,11 +1,14 @@
 package io.troupe.sharding.internal.shard.machine.records;
 
-import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
-import io.troupe.sharding.internal.shard.machine.records.OffsetIndex.Position;
+import io.troupe.sharding.internal.shard.machine.blocks.DeadEvents;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EventLog;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
@@ -13,191 +16,146 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /**
- * Fills one page with the events of a tag or of some slices. The page is bounded by what it looks
- * up, so it may be empty although it is not the end. It reads in batches, each in the order of its
- * keys.
+ * Fills one page with the events of a tag or of some slices. The page is bounded by the blocks that
+ * it unpacks, so it may be empty although it is not the end.
  */
 final class EventsByOffset {
-  /** A block of {@link StreamSlices} costs about as much as the look-ups of so many events. */
-  private static final int COST_OF_BLOCK = 8;
+  private static final int MIN_BLOCKS = 16;
+  private static final int MAX_BLOCKS = 256;
 
-  /** For so many streams, a search for any deletion costs less than the record of each. */
-  private static final int MANY_STREAMS = 12;
+  /** For so many events, a search for any deletion costs less than the record of each stream. */
+  private static final int MANY_EVENTS = 4;
 
-  private final ShardKeys keys;
-  private final StateDatabase database;
+  private final BlockKeys keys;
   private final Overlay overlay;
   private final Events events;
-  private final StreamSlices slices;
+  private final EventLog log;
+  private final DeadEvents dead;
   private final MendedStreams mended;
   private final Mends mends;
   private final ReadByOffset query;
+  private final ByteBuffer tag;
   private final PageBuilder page;
-  private final Map<Long, Optional<String>> names = new HashMap<>();
   private final Map<String, List<ListedMend>> mendsById = new HashMap<>();
-  private int cost;
-  private boolean hasSoughtDeletions;
-  private boolean mayMeetDeleted = true;
+  private int blocksLeft;
+  private int itemsLeft;
+  private int checked;
+  private boolean mayMeetUnmarked = true;
+
+  /** The page has all its events up to this offset. */
+  private long completeTo;
 
   EventsByOffset(
       ShardKeys keys,
-      StateDatabase database,
       Overlay overlay,
       Events events,
+      EventLog log,
+      DeadEvents dead,
       Streams streams,
       Mends mends,
       ReadByOffset query,
       PageBuilder page) {
-    this.keys = keys;
-    this.database = database;
+    this.keys = new BlockKeys(keys);
     this.overlay = overlay;
     this.events = events;
-    this.slices = streams.slices();
+    this.log = log;
+    this.dead = dead;
     this.mended = streams.mended();
     this.mends = mends;
     this.query = query;
+    this.tag = query.getTagBytes().asReadOnlyByteBuffer();
     this.page = page;
+    this.itemsLeft = PageBuilder.itemsFor(query);
+    this.blocksLeft = overlay.limit(Math.clamp(itemsLeft, MIN_BLOCKS, MAX_BLOCKS));
+    this.completeTo = query.getAfter();
   }
 
   /**
    * @param passed the offset that the shard has passed
    */
-  Page.Builder read(OffsetIndex index, byte[] prefix, long passed) {
-    int entries = PageBuilder.entriesFor(query);
-    List<Position> found = index.read(prefix, query.getAfter() + 1, query.getTo(), entries);
-    if (query.getIsForProjection() && !found.isEmpty()) {
-      mended.searchOn();
-    }
-    for (int from = 0, to; from < found.size(); from = to) {
-      List<Position> batch = new ArrayList<>();
-      int wanted = page.likelyItems();
-      for (to = from; to < found.size() && batch.size() < wanted && hasBudget(); to++) {
-        if (mayBeWanted(found.get(to))) {
-          batch.add(found.get(to));
-        }
+  Page.Builder read(long passed) {
+    byte[] topic =
+        query.hasSlices()
+            ? keys.ofType(query.getSlices().getEntityType())
+            : keys.tagged(query.getTag());
+    boolean isEnd =
+        completeTo >= query.getTo()
+            || log.scan(topic, completeTo + 1, this::add)
+            || completeTo >= query.getTo();
+    return page.build(isEnd).setCompleteTo(isEnd ? Math.min(passed, query.getTo()) : completeTo);
+  }
+
+  /** Adds the events of a block, and returns whether the page goes on. */
+  private boolean add(List<PackedEvent> block) {
+    long last = Math.min(block.getLast().offset(), query.getTo());
+    List<PackedEvent> wanted = new ArrayList<>();
+    for (PackedEvent event : block) {
+      if (event.offset() > completeTo && event.offset() <= last && hasTopic(event)) {
+        wanted.add(event);
       }
-      Optional<Position> leftOut = to == from ? Optional.of(found.get(from)) : add(batch);
-      if (leftOut.isPresent()) {
-        return page.build(false).setCompleteTo(offsetBefore(found, found.indexOf(leftOut.get())));
-      }
     }
-    boolean isEnd = found.size() < entries;
-    return page.build(isEnd)
-        .setCompleteTo(isEnd ? Math.min(passed, query.getTo()) : offsetBefore(found, found.size()));
-  }
-
-  private long offsetBefore(List<Position> found, int place) {
-    return place == 0 ? query.getAfter() : found.get(place - 1).offset();
-  }
-
-  private boolean hasBudget() {
-    return cost < 2 * PageBuilder.itemsFor(query);
-  }
-
-  /** Counts the cost of an event. Returns false if it is known to be of another slice. */
-  private boolean mayBeWanted(Position position) {
-    if (EntityTypes.slicesOf(query) < EntityTypes.SLICES) {
-      cost += slices.load(position.stream()) ? COST_OF_BLOCK : 0;
-      if (!slices.mayBeIn(query.getSlices(), position.stream())) {
+    if (dead.mayHaveAny() && !wanted.isEmpty()) {
+      Set<Long> marked = log.reader().deadWithin(wanted.getFirst().offset(), last);
+      wanted.removeIf(it -> marked.contains(it.offset()));
+    }
+    for (PackedEvent event : wanted) {
+      String id = event.persistenceId();
+      if (!isPassedOver(id, event)
+          && (itemsLeft-- == 0
+              || !page.add(id, event.sequenceNr(), event.offset(), event.encodedRecord()))) {
+        completeTo = event.offset() - 1;
         return false;
       }
     }
-    cost++;
-    return true;
+    completeTo = Math.max(completeTo, last);
+    return --blocksLeft >= 0 && completeTo < query.getTo();
+  }
+
+  private boolean hasTopic(PackedEvent event) {
+    if (!query.hasSlices()) {
+      return event.hasTag(tag);
+    }
+    String id = event.persistenceId();
+    return EntityTypes.isIn(query.getSlices(), id)
+        && EntityTypes.of(id).equals(query.getSlices().getEntityType());
   }
 
   /**
-   * Returns the first event for which the page has no room. Deleted events and those of other
-   * slices are passed over, and for a projection those that a mend has taken back.
+   * Passes over deleted and erased events, and for a projection those that a mend has taken back.
    */
-  private Optional<Position> add(List<Position> batch) {
-    readNames(batch);
-    List<Position> wanted = batch.stream().filter(it -> !isPassedOver(it)).toList();
-    SortedReads values =
-        new SortedReads(
-            database, wanted.stream().map(this::keyOf).toList(), EventsByOffset::areNeighbours);
-    for (Position position : wanted) {
-      ByteBuffer value =
-          values
-              .get(keyOf(position))
-              .orElseThrow(() -> keys.missing("event " + position.number() + " of an entity"));
-      if (!page.add(nameOf(position).orElseThrow(), position.number(), position.offset(), value)) {
-        return Optional.of(position);
-      }
+  private boolean isPassedOver(String id, PackedEvent event) {
+    if (checked == 0 && query.getIsForProjection()) {
+      mended.searchOn();
     }
-    return Optional.empty();
-  }
-
-  private void readNames(List<Position> batch) {
-    List<Long> streams =
-        batch.stream()
-            .map(Position::stream)
-            .filter(it -> !names.containsKey(it))
-            .distinct()
-            .toList();
-    if (streams.size() < MANY_STREAMS) {
-      return;
-    }
-    if (!hasSoughtDeletions) { // a deleted event stays only while it is kept, or awaits a purge
-      hasSoughtDeletions = true;
-      mayMeetDeleted =
+    if (++checked
+        == MANY_EVENTS) { // an event that is hidden has its mark, unless it is kept or awaits a
+      // purge
+      mayMeetUnmarked =
           (!query.getIsForProjection() && !events.kept().isEmpty())
-              || overlay.firstKey(keys.allPurged(), keys.allPurged()).isPresent();
+              || hasAny(keys.shard().allPurged())
+              || hasAny(keys.shard().erasedStreams());
     }
-    if (!overlay.hasChanges(keys.allNames())) {
-      SortedReads stored =
-          new SortedReads(
-              database,
-              streams.stream().map(keys::name).toList(),
-              (one, next) -> ShardKeys.lastLong(next) == ShardKeys.lastLong(one) + 1);
-      for (long stream : streams) {
-        stored
-            .get(keys.name(stream))
-            .map(Events::nameIn)
-            .ifPresent(id -> names.put(stream, noted(stream, Optional.of(id))));
-      }
-    }
+    return (mayMeetUnmarked && isHidden(events.stream(id), event))
+        || (query.getIsForProjection() && isTakenBack(id, event.sequenceNr()));
   }
 
-  /** Returns the persistence id; empty if it is erased, or of another slice. */
-  private Optional<String> nameOf(Position position) {
-    return names.computeIfAbsent(
-        position.stream(), stream -> noted(stream, events.unlessErased(stream)));
+  private boolean hasAny(byte[] prefix) {
+    return overlay.firstKey(prefix, prefix).isPresent();
   }
 
-  private Optional<String> noted(long stream, Optional<String> name) {
-    name.ifPresent(id -> slices.note(stream, id));
-    return name.filter(id -> !query.hasSlices() || EntityTypes.isIn(query.getSlices(), id));
+  private boolean isHidden(StreamRecord stream, PackedEvent event) {
+    return !Events.hasAfter(
+        stream,
+        query.getIsForProjection() ? KeptEvents.goneTo(stream) : stream.getDeletedTo(),
+        event);
   }
 
-  private boolean isPassedOver(Position position) {
-    Optional<String> id = nameOf(position);
-    return id.isEmpty()
-        || (mayMeetDeleted && position.number() <= hiddenTo(events.stream(id.get())))
-        || (query.getIsForProjection() && isTakenBack(id.get(), position));
-  }
-
-  private boolean isTakenBack(String id, Position position) {
-    return mended.mayInclude(position.stream())
+  private boolean isTakenBack(String id, long sequenceNr) {
+    return mended.mayInclude(id)
         && mendsById.computeIfAbsent(id, mends::listOf).stream()
-            .anyMatch(it -> it.getTo() < position.number() && position.number() <= it.getAt());
-  }
-
-  private long hiddenTo(StreamRecord stream) {
-    return query.getIsForProjection() ? KeptEvents.goneTo(stream) : stream.getDeletedTo();
-  }
-
-  private byte[] keyOf(Position position) {
-    return keys.event(position.stream(), position.number());
-  }
-
-  /** The next event of a stream, or the first of the next stream. */
-  private static boolean areNeighbours(byte[] event, byte[] next) {
-    long streams = ShardKeys.lastLongButOne(next) - ShardKeys.lastLongButOne(event);
-    long number = ShardKeys.lastLong(next);
-    return streams == 0 ? number == ShardKeys.lastLong(event) + 1 : streams == 1 && number == 1;
+            .anyMatch(it -> it.getTo() < sequenceNr && sequenceNr <= it.getAt());
   }
 }

@@ -1,10 +1,12 @@
 package io.troupe.sharding.internal.shard.machine.records;
 
 import io.troupe.sharding.internal.proto.backup.History;
-import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.KeptDeletion;
 import io.troupe.sharding.internal.proto.store.KeptDeletions;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.blocks.EventAddress;
+import io.troupe.sharding.internal.shard.machine.blocks.EventLog;
+import io.troupe.sharding.internal.shard.machine.blocks.EventReader;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.Arrays;
@@ -21,11 +23,13 @@ public final class KeptEvents {
 
   private final ShardKeys keys;
   private final Overlay overlay;
+  private final EventLog log;
 
   /** The smallest key, so that no scan passes over the deleted keys before it. */
   private byte @Nullable [] first;
 
-  KeptEvents(ShardKeys keys, Overlay overlay) {
+  KeptEvents(ShardKeys keys, Overlay overlay, EventLog log) {
+    this.log = log;
     this.keys = keys;
     this.overlay = overlay;
   }
@@ -59,24 +63,19 @@ public final class KeptEvents {
 
   /**
    * Lists the last deletion of a stream, if the stream keeps events. Sequence numbers have gaps, so
-   * a later event may stand for the last deleted one. A restore may not have loaded that event yet,
-   * and calls again.
+   * a later event may stand for the last deleted one. A restore may not have loaded that address
+   * yet, and calls again.
    */
   public void add(StreamRecord stream) {
     if (!stream.hasKeptAfter()) {
       return;
     }
-    KeptDeletion.Builder deletion =
-        KeptDeletion.newBuilder().setStream(stream.getNumber()).setTo(stream.getDeletedTo());
-    overlay.scan(
-        keys.event(stream.getNumber(), stream.getDeletedTo()),
-        keys.events(stream.getNumber()),
-        (_, value) -> {
-          EventRecord last = Overlay.parse(value, EventRecord.parser());
-          deletion.setOffset(last.getOffset()).setTimestamp(last.getEvent().getTimestamp());
-          return false;
-        });
-    if (deletion.getOffset() != 0) {
+    for (EventAddress last : log.reader().addressesAfter(stream, stream.getDeletedTo() - 1, 1)) {
+      KeptDeletion.Builder deletion =
+          KeptDeletion.newBuilder()
+              .setStream(stream.getNumber())
+              .setTo(stream.getDeletedTo())
+              .setOffset(last.offset());
       byte[] key = keys.keptDeletion(deletion.getOffset(), deletion.getTo());
       overlay.put(key, deletion.build());
       if (first == null || Arrays.compareUnsigned(key, first) < 0) {
@@ -85,7 +84,9 @@ public final class KeptEvents {
     }
   }
 
-  /** Returns the first deletions. */
+  /**
+   * Returns the first deletions, each with the timestamp of its last event unless that is erased.
+   */
   public KeptDeletions list() {
     KeptDeletions.Builder found = KeptDeletions.newBuilder();
     if (first != null) {
@@ -95,6 +96,12 @@ public final class KeptEvents {
           (_, value) ->
               found.addDeletions(Overlay.parse(value, KeptDeletion.parser())).getDeletionsCount()
                   < MAX_DELETIONS);
+    }
+    EventReader events = log.reader();
+    for (KeptDeletion.Builder deletion : found.getDeletionsBuilderList()) {
+      events
+          .find(deletion.getOffset())
+          .ifPresent(it -> deletion.setTimestamp(it.record().getEvent().getTimestamp()));
     }
     return found.build();
   }

@@ -18,7 +18,7 @@ final class MendedStreams {
 
   private final ShardKeys keys;
   private final StateDatabase database;
-  private final Set<Long> mended = new HashSet<>();
+  private final Set<String> mended = new HashSet<>();
 
   /** The key at which the search goes on; null after its end. */
   private byte @Nullable [] next;
@@ -36,9 +36,9 @@ final class MendedStreams {
   }
 
   /** Call it for each record that changes. */
-  void note(StreamRecord stream) {
+  void note(String persistenceId, StreamRecord stream) {
     if (stream.getWasMended() && mended.size() < MAX_STREAMS) {
-      mended.add(stream.getNumber());
+      mended.add(persistenceId);
     }
   }
 
@@ -56,15 +56,15 @@ final class MendedStreams {
               rest[0] = key;
               return false;
             }
-            note(Overlay.parse(value, StreamRecord.parser()));
+            note(ShardKeys.idInState(key), Overlay.parse(value, StreamRecord.parser()));
             return true;
           });
       next = rest[0];
     }
   }
 
-  /** Returns false only if the stream with this number was never mended. */
-  boolean mayInclude(long stream) {
-    return next != null || mended.size() == MAX_STREAMS || mended.contains(stream);
+  /** Returns false only if the id was never mended. */
+  boolean mayInclude(String persistenceId) {
+    return next != null || mended.size() == MAX_STREAMS || mended.contains(persistenceId);
   }
 }

@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.proto.store.ItemOrBuilder;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -90,17 +91,6 @@ public final class PageBuilder {
       bytes += itemBytes;
     }
     return fits;
-  }
-
-  /**
-   * Returns how many items to read next: those that fit if they are like the earlier ones, and one
-   * more.
-   */
-  int likelyItems() {
-    int count = page.getItemsCount();
-    return count == 0
-        ? 1
-        : 1 + Math.min(maxItems - count, Math.max(0, maxBytes() - bytes) / (bytes / count));
   }
 
   private int maxBytes() {

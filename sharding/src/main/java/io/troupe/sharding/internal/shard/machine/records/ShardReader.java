@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.shard.machine.records;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.Done;
-import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
@@ -16,6 +15,11 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
+import io.troupe.sharding.internal.shard.machine.blocks.DeadEvents;
+import io.troupe.sharding.internal.shard.machine.blocks.EventAddress;
+import io.troupe.sharding.internal.shard.machine.blocks.EventLog;
+import io.troupe.sharding.internal.shard.machine.blocks.EventReader;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
@@ -24,14 +28,16 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Answers queries. What waits in memory is written first if it may be part of the answer, which for
- * most persistent actors that recover it is not.
+ * Answers queries. Events are read with what waits in memory; for other answers, that is written
+ * first if it may be part of them.
  */
 public final class ShardReader {
   private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
   /** A page of ids ends when so many bytes of their states were read. */
   private static final int MAX_STATE_BYTES = 4 << 20;
+
+  private static final int ADDRESSES_AT_ONCE = 256;
 
   private final ShardKeys keys;
   private final StateDatabase database;
@@ -40,7 +46,8 @@ public final class ShardReader {
   private final Events events;
   private final Streams streams;
   private final Counters counters;
-  private final OffsetIndex offsetIndex;
+  private final EventLog log;
+  private final DeadEvents dead;
   private final StateIndex stateIndex;
   private final Mends mends;
 
@@ -55,7 +62,8 @@ public final class ShardReader {
       Events events,
       Streams streams,
       Counters counters,
-      OffsetIndex offsetIndex,
+      EventLog log,
+      DeadEvents dead,
       StateIndex stateIndex,
       Mends mends) {
     this.mends = mends;
@@ -67,7 +75,8 @@ public final class ShardReader {
     this.events = events;
     this.streams = streams;
     this.counters = counters;
-    this.offsetIndex = offsetIndex;
+    this.log = log;
+    this.dead = dead;
   }
 
   public Reply answer(Query query, LargeItems largeItems) {
@@ -158,33 +167,28 @@ public final class ShardReader {
     if (from > to) {
       return page.build(true).setCompleteTo(Math.max(0, to));
     }
-    writeChanges(keys.events(stream.getNumber()));
-    boolean[] isEnd = {true};
-    long[] last = {0};
-    database.scan(
-        keys.event(stream.getNumber(), from),
-        keys.events(stream.getNumber()),
-        (key, value) -> {
-          long number = ShardKeys.lastLong(key);
-          boolean belongs = number <= to;
-          if (belongs) {
-            requireNext(last[0], from, value);
-            last[0] = number;
-            isEnd[0] = page.add(id, number, 0, value);
-          }
-          return belongs && isEnd[0] && number < to; // many deleted keys may follow
-        });
-    if (isEnd[0] && to == stream.getNewest() && last[0] != to) {
-      throw keys.missing("event " + to + " of an entity");
+    EventReader reader = log.reader();
+    for (long last = from - 1; last < to; ) {
+      List<EventAddress> addresses =
+          reader.addressesAfter(stream, last, overlay.limit(ADDRESSES_AT_ONCE));
+      if (addresses.isEmpty()) {
+        throw keys.missing("event " + stream.getNewest() + " of an entity");
+      }
+      for (EventAddress address : addresses) {
+        PackedEvent event = reader.require(address);
+        if (address.sequenceNr() > last + 1 && event.record().getPrevious() > last) {
+          throw keys.missing("event " + event.record().getPrevious() + " of an entity");
+        }
+        last = address.sequenceNr();
+        if (last <= to && !page.add(id, last, 0, event.encodedRecord())) {
+          return page.build(false);
+        }
+        if (last >= to) {
+          break;
+        }
+      }
     }
-    return page.build(isEnd[0]).setCompleteTo(isEnd[0] ? to : 0);
-  }
-
-  private void requireNext(long last, long from, ByteBuffer value) {
-    long previous = Overlay.parse(value.duplicate(), EventRecord.parser()).getPrevious();
-    if (last == 0 ? previous >= from : previous != last) {
-      throw keys.missing("event " + previous + " of an entity");
-    }
+    return page.build(true).setCompleteTo(to);
   }
 
   private Page.Builder byOffset(ReadByOffset query, PageBuilder page) {
@@ -192,13 +196,8 @@ public final class ShardReader {
       writeChanges(stateIndex.prefixOf(query));
       return stateIndex.read(query, page, counters.passed());
     }
-    byte[] index =
-        query.hasSlices()
-            ? keys.ofType(query.getSlices().getEntityType())
-            : keys.tagged(query.getTag());
-    writeChanges(index);
-    return new EventsByOffset(keys, database, overlay, events, streams, mends, query, page)
-        .read(offsetIndex, index, counters.passed());
+    return new EventsByOffset(keys, overlay, events, log, dead, streams, mends, query, page)
+        .read(counters.passed());
   }
 
   private Page.Builder ids(ReadIds query, PageBuilder page) {

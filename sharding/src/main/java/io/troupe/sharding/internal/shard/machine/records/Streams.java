@@ -36,8 +36,8 @@ public final class Streams {
    */
   private static final int ROW_KEY_BYTES = 80;
 
-  /** About how many bytes an encoded record has beyond its writer. */
-  private static final int RECORD_BYTES = 30;
+  /** About how many bytes an encoded record has beyond its writer and its addresses. */
+  private static final int RECORD_BYTES = 40;
 
   private static final StreamRecord ABSENT = StreamRecord.getDefaultInstance();
   private static final long NO_SNAPSHOT = -1;
@@ -69,11 +69,11 @@ public final class Streams {
 
     @Override
     protected int valueBytes() {
-      return RECORD_BYTES + record.getWriter().length();
+      return RECORD_BYTES + record.getWriter().length() + record.getAddresses().size();
     }
 
     private int memoryBytes() {
-      return CACHED_BYTES + 2 * key().length + record.getWriter().length() + rowKeyBytes;
+      return CACHED_BYTES + 2 * key().length + valueBytes() + rowKeyBytes;
     }
   }
 
@@ -83,14 +83,14 @@ public final class Streams {
   private final RenewedFilter stored;
   private final RenewedFilter withSnapshots;
   private final Map<String, Cached> cache = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
-  private final StreamSlices slices;
+
   private final MendedStreams mended;
   private final IntSupplier maxBytes;
   private long cachedBytes;
   private int filterBytes;
 
   /**
-   * @param maxBytes of memory for the cache, for the slices, and for each of the two filters
+   * @param maxBytes of memory for the cache, and for each of the two filters
    */
   public Streams(
       ShardKeys keys,
@@ -102,7 +102,7 @@ public final class Streams {
     this.overlay = overlay;
     this.counters = counters;
     this.maxBytes = maxBytes;
-    this.slices = new StreamSlices(keys, database, maxBytes);
+
     this.mended = new MendedStreams(keys, database);
     this.stored = new RenewedFilter(database, keys.allStreams(), KeySource.OWN_KEY);
     this.withSnapshots =
@@ -113,7 +113,7 @@ public final class Streams {
   /** Forgets everything, because the state is replaced. The overlay must be empty. */
   public void reset() {
     cache.clear();
-    slices.clear();
+
     mended.clear();
     cachedBytes = 0;
     filterBytes = wantedFilterBytes();
@@ -138,10 +138,6 @@ public final class Streams {
     return (int) Math.min(bytes, maxBytes.getAsInt());
   }
 
-  StreamSlices slices() {
-    return slices;
-  }
-
   MendedStreams mended() {
     return mended;
   }
@@ -159,7 +155,7 @@ public final class Streams {
     }
     cachedBytes -= entry.memoryBytes();
     entry.record = record;
-    mended.note(record);
+    mended.note(persistenceId, record);
     if (entry.rowsChangedIn != 0 && record.equals(ABSENT)) { // erased
       entry.rowsChangedIn = 0;
     }

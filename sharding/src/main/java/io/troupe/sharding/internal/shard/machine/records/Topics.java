@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine.records;
 
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.Slices;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.util.stream.IntStream;
 
 /**

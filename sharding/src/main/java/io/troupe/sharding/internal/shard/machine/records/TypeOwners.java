@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine.records;
 import io.troupe.sharding.internal.proto.store.ClaimType;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;

@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.store.DigestRecord;
 import io.troupe.sharding.internal.proto.store.DigestReport;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -80,6 +81,13 @@ public final class Digest {
 
   /** Adds a key or value to what the current command has changed. */
   public void add(byte[] bytes) {
+    if (!ignoresChanges) {
+      command.update(bytes);
+    }
+  }
+
+  /** Adds a value to what the current command has changed, and uses the buffer up. */
+  public void add(ByteBuffer bytes) {
     if (!ignoresChanges) {
       command.update(bytes);
     }

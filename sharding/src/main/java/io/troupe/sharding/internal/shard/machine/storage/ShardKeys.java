@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.StateDatabase;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -30,6 +31,13 @@ public record ShardKeys(int shard) {
   /** Returns {@link #all} and {@link #allBlocks}, which together cover the shard. */
   public List<byte[]> prefixes() {
     return List.of(all(), allBlocks());
+  }
+
+  /** Returns about how many bytes of a database's files belong to the shard. */
+  public long sizeIn(StateDatabase database) {
+    return prefixes().stream()
+        .mapToLong(it -> database.approximateBytes(it, afterAllWith(it)))
+        .sum();
   }
 
   /** The key of the last index that was applied. */
@@ -110,24 +118,22 @@ public record ShardKeys(int shard) {
     return of('n', Long.BYTES).putLong(stream).array();
   }
 
-  /** An EventRecord. */
+  /**
+   * Names an event in the {@link Digest}. Release fa471d0fd and those before it have stored its
+   * EventRecord under this key.
+   */
   public byte[] event(long stream, long sequenceNr) {
     return of('e', 2 * Long.BYTES).putLong(stream).putLong(sequenceNr).array();
   }
 
-  /** Returns the prefix of the keys of a stream's events. */
-  public byte[] events(long stream) {
-    return of('e', Long.BYTES).putLong(stream).array();
+  /** Returns the prefix of all keys with a letter. */
+  public byte[] allOf(char kind) {
+    return of(kind, 0).array();
   }
 
-  /** Returns the prefix of the keys of the {@code OffsetIndex} of events with a tag. */
-  public byte[] tagged(String tag) {
-    return sized('t', tag, 0).array();
-  }
-
-  /** Returns the prefix of the keys of the {@code OffsetIndex} of the events of an entity type. */
-  public byte[] ofType(String entityType) {
-    return sized('o', entityType, 0).array();
+  /** Returns the letter of a key. */
+  public static char kindOf(byte[] key) {
+    return (char) Byte.toUnsignedInt(key[Integer.BYTES]);
   }
 
   /** Returns a prefix with a number after it. */
@@ -135,7 +141,7 @@ public record ShardKeys(int shard) {
     return ByteBuffer.allocate(prefix.length + Long.BYTES).put(prefix).putLong(number).array();
   }
 
-  /** Up to where a stream's deleted events are gone; there is none if all of them are. */
+  /** Up to where a stream's deleted events are marked as dead; there is none if all of them are. */
   public byte[] purged(long stream) {
     return of('x', Long.BYTES).putLong(stream).array();
   }
@@ -318,7 +324,7 @@ public record ShardKeys(int shard) {
     return of('y', 0).array();
   }
 
-  /** The entity type of an erased stream, until its events are gone from this replica. */
+  /** Tells that a stream is erased, until its events are gone from this replica. */
   public byte[] erasedStream(long stream) {
     return numbered(erasedStreams(), stream);
   }
@@ -360,7 +366,7 @@ public record ShardKeys(int shard) {
   }
 
   /** Returns the first key after a key. */
-  static byte[] after(byte[] key) {
+  public static byte[] after(byte[] key) {
     return Arrays.copyOf(key, key.length + 1);
   }
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.proto.views.Listing;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.Streams;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;

@@ -9,7 +9,7 @@ import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.copy.CopiedJournals;
 import io.troupe.sharding.internal.proto.copy.OtherOffset;
 import io.troupe.sharding.internal.proto.store.Slices;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.blocks.EntityTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -170,7 +170,6 @@ class LoadingTest {
     Manifest full = backUp();
     File piece = backups.resolve(target.list("1-1/000000000-").get(0).name()).toFile();
     File aside = new File(piece + "-aside");
-    fresh.loadBesideLog(true);
 
     assertThat(fresh.restore(target, BackupChoice.newest(), NOW, verified -> piece.renameTo(aside)))
         .isInstanceOf(AdminResult.Unknown.class)

@@ -8,6 +8,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
 import io.troupe.persistence.state.StateDirectory;
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.AdminResult;
@@ -65,7 +66,11 @@ import io.troupe.sharding.internal.shard.machine.OffsetClock;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.ShardMachine;
 import io.troupe.sharding.internal.shard.machine.ShardMemory;
+import io.troupe.sharding.internal.shard.machine.blocks.EventReader;
+import io.troupe.sharding.internal.shard.machine.blocks.Packing;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardStorage;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.ByteArrayInputStream;
@@ -103,7 +108,7 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   private final List<ReplicaLink> links = new ArrayList<>();
   private long index;
 
-  private boolean loadsBesideLog;
+  private boolean usesBlocks = true;
   private int loadsUntilFailure = -1;
 
   MachineStore(Path directory, int shards, long founded) throws IOException {
@@ -117,7 +122,10 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
     }
   }
 
-  /** Each step of a scan seems slow, so that the machine remembers many ranges. */
+  /**
+   * Each step of a scan seems slow, so that the machine remembers many ranges. Blocks and their
+   * runs are small.
+   */
   private ShardMachine newMachine(int shard) {
     AtomicLong nanos = new AtomicLong();
     return new ShardMachine(
@@ -125,7 +133,7 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
         shard,
         shards(),
         Durability.atOpening(database, shard),
-        new ShardMemory(2_000, 4_000),
+        new ShardMemory(2_000, 4_000, Heap.ofJvm().bytes(), usual -> usual == 64 ? 4 : usual),
         links.get(shard));
   }
 
@@ -175,8 +183,9 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
     loadsUntilFailure = loads;
   }
 
-  void loadBesideLog(boolean isWanted) {
-    loadsBesideLog = isWanted;
+  /** Has the next backups hold their events in blocks, or as release fa471d0fd has written them. */
+  void useBlocks(boolean isWanted) {
+    usesBlocks = isWanted;
   }
 
   /** Restores a backup into these shards, as one job. */
@@ -224,11 +233,6 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   }
 
   @Override
-  public long minBytesBesideLog() {
-    return loadsBesideLog ? 0 : Long.MAX_VALUE;
-  }
-
-  @Override
   public Replicas replicas() {
     return this;
   }
@@ -249,7 +253,11 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
     if (loadsUntilFailure == 0) {
       return CompletableFuture.failedStage(new JournalException.Unavailable("is dead"));
     }
-    if (machines.get(shard).load(step).getReplicaStatus().getIsPending()) {
+    ReplicaStatus first;
+    do {
+      first = machines.get(shard).load(step).getReplicaStatus();
+    } while (first.getIsPacking());
+    if (first.getIsPending()) {
       database.scrub(List.of()).toCompletableFuture().join(); // flushes the write buffer
     }
     ReplicaStatus again = machines.get(shard).load(step).getReplicaStatus();
@@ -281,7 +289,11 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
     List<BackupRecord> records = new ArrayList<>();
     for (int shard = 0; shard < shards(); shard++) {
       write(shard, Commands.cutStep(CutStep.Kind.HOLD, position.getCut()));
-      ReadCut.Builder read = ReadCut.newBuilder().setCut(position.getCut());
+      ReadCut.Builder read =
+          ReadCut.newBuilder()
+              .setCut(position.getCut())
+              .setWithBlocks(usesBlocks)
+              .setWithKeptEvents(usesBlocks);
       if (parent.isPresent()) {
         CutPosition base = CutPosition.parseFrom(parent.get().getMoment().getPosition());
         read.setBase(
@@ -299,7 +311,11 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
           .setClockShift(summary.getClockShift());
       write(shard, Commands.cutStep(CutStep.Kind.END, position.getCut()));
     }
-    Collections.shuffle(records, random); // the format promises that their order does not matter
+    if (usesBlocks) {
+      writer.useBlocks();
+    } else {
+      Collections.shuffle(records, random); // that format promises that their order does not matter
+    }
     for (BackupRecord record : records) {
       writer.add(record);
     }
@@ -314,7 +330,7 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
     try (SavedEntities saved = new SavedEntities(new ScratchSpace(scratch), new SampleOrder(0))) {
       Catalog catalog = new Catalog(target);
       ChainReader.of(catalog, backup, LaterErasures.after(backup, catalog), step -> {})
-          .readInto((id, record, isOfFullBackup) -> saved.add(record));
+          .readInto((record, isOfFullBackup) -> saved.add(record));
       saved.drain(entity -> assertThat(all.put(entity.id(), value.apply(entity))).isNull());
     } catch (InterruptedException e) {
       throw new AssertionError(e);
@@ -331,6 +347,32 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
     }
   }
 
+  /** Has each shard free so much that it also sweeps its blocks. */
+  void freeAllSpace() {
+    for (int shard = 0; shard < shards(); shard++) {
+      write(shard, Commands.saveSnapshot("large", 1, 1, "x".repeat(2 << 20)));
+      write(shard, Commands.deleteSnapshots("large", 1));
+    }
+    freeSpace();
+  }
+
+  /** Returns how many events the blocks have, dead or not. */
+  long storedEvents() {
+    machines.forEach(ShardMachine::durableIndex); // writes what waits in memory
+    long count = 0;
+    for (int shard = 0; shard < shards(); shard++) {
+      try (StateDatabase.Frozen frozen = database.freeze()) {
+        count +=
+            EventReader.of(new BlockKeys(new ShardKeys(shard)), frozen)
+                .blocksFrom(0, Integer.MAX_VALUE)
+                .stream()
+                .mapToInt(it -> Packing.unpack(it).size())
+                .sum();
+      }
+    }
+    return count;
+  }
+
   /** Returns how many keys with a letter there are. */
   long keysOfKind(char letter) {
     machines.forEach(ShardMachine::durableIndex); // writes what waits in memory
@@ -338,7 +380,8 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
     database.scan(
         new byte[1],
         (key, value) -> {
-          count[0] += (key.length > Integer.BYTES && key[Integer.BYTES] == letter) ? 1 : 0;
+          count[0] +=
+              (key[0] == 0 && key.length > Integer.BYTES && key[Integer.BYTES] == letter) ? 1 : 0;
           return true;
         });
     return count[0];

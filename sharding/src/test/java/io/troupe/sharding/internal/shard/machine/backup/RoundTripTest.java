@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.shard.machine.backup;
 
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static io.troupe.sharding.internal.shard.machine.Commands.claim;
 import static io.troupe.sharding.internal.shard.machine.Commands.deleteEvents;
 import static io.troupe.sharding.internal.shard.machine.Commands.deleteSnapshots;
@@ -70,22 +72,28 @@ class RoundTripTest {
   private Random random;
   private long millis = 1_800_000_000_000L;
   private int stores;
-  private boolean loadsBesideLog;
+
+  /** Of ten backups, so many have blocks. The others are as release fa471d0fd has written them. */
+  private int withBlocks;
+
+  private boolean keepsShards;
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void each_backup_comes_back_with_another_number_of_shards_also_from_a_restored_store(
-      boolean besideLog) throws IOException {
-    loadsBesideLog = besideLog;
-    run(Long.getLong("seed", 1), 2);
+  @CsvSource({"10, true", "10, false", "5, true", "0, false"})
+  void each_backup_comes_back_with_any_number_of_shards_also_from_a_restored_store(
+      int withBlocks, boolean keepsShards) throws IOException {
+    this.withBlocks = withBlocks;
+    this.keepsShards = keepsShards;
+    run(Long.getLong("seed", 1), true, 2);
   }
 
   @RepeatedTest(10)
   @Tag("soak")
   void so_it_does_for_many_seeds_and_generations(RepetitionInfo repetition) throws IOException {
     long seed = Long.getLong("seed", 1) + repetition.getCurrentRepetition() - 1;
-    loadsBesideLog = seed % 3 != 0;
-    run(seed, 4);
+    withBlocks = seed % 3 == 0 ? 5 : 10;
+    keepsShards = seed % 2 == 0;
+    run(seed, seed % 2 == 0, 4);
   }
 
   private void run(long seed, int generations) throws IOException {
@@ -104,6 +112,7 @@ class RoundTripTest {
         for (int backup = 0; backup < 4; backup++) {
           erased.clear();
           change(store, random.nextInt(150));
+          store.useBlocks(random.nextInt(10) < withBlocks);
           Manifest taken = store.backUp(target, random.nextInt(8) == 0, clock(), random);
           views.put(taken, store.view());
           erasures.put(taken, Set.copyOf(erased));
@@ -113,8 +122,8 @@ class RoundTripTest {
         long passed = store.passed();
         Manifest chosen = List.copyOf(views.keySet()).get(random.nextInt(views.size()));
         store.close();
-        store = newStore();
-        store.loadBesideLog(loadsBesideLog);
+        store = newStore(random.nextBoolean() == useNative);
+
         restoreWithInterruptions(store, target, chosen);
 
         Set<String> gone = erasedAfter(chosen, erasures);
@@ -202,8 +211,12 @@ class RoundTripTest {
             entity.state().getRevision() > 0 ? List.of(entity.state().toByteString()) : List.of());
   }
 
-  private MachineStore newStore() throws IOException {
-    return new MachineStore(directory, SHARDS.get(random.nextInt(SHARDS.size())), ++stores);
+  private MachineStore newStore(boolean useNative) throws IOException {
+    return new MachineStore(
+        directory,
+        keepsShards ? 3 : SHARDS.get(random.nextInt(SHARDS.size())),
+        useNative,
+        ++stores);
   }
 
   /** Any node's clock may be an hour off. */
@@ -335,7 +348,8 @@ class RoundTripTest {
         store.write(id, deleteEvents(id, Long.MAX_VALUE));
       }
     }
-    store.freeSpace();
-    assertThat(Stream.of('e', 't', 'o', 'x').map(store::keysOfKind)).containsOnly(0L);
+    store.freeAllSpace();
+    assertThat(Stream.of('G', 'I', 'J', 'K', 'S', 'x').map(store::keysOfKind)).containsOnly(0L);
+    assertThat(store.storedEvents()).isZero();
   }
 }

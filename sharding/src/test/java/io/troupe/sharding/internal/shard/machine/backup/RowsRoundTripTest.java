@@ -100,7 +100,7 @@ class RowsRoundTripTest {
 
   private MachineStore restored(Manifest backup, int shards) throws IOException {
     MachineStore store = newStore(shards);
-    store.loadBesideLog(shards % 2 == 1);
+
     BackupChoice choice = BackupChoice.withId(Manifests.describe(backup).id());
     assertThat(store.restore(target, choice, TIME, progress -> {}))
         .isInstanceOf(AdminResult.Done.class);

@@ -94,22 +94,42 @@ class ErasedIdsTest {
     assertThat(shard.status().hasErasedEvents()).isTrue();
     shard.freeSpace();
     assertThat(shard.offsets("red", 0)).hasSize(2);
+    assertThat(textOf(shard)).doesNotContain("SECRET");
+  }
+
+  /** Returns all keys and values, with the blocks unpacked. */
+  private static String textOf(OneShard shard) {
+    StringBuilder text = new StringBuilder();
     shard
         .content()
         .forEach((key, value) ->
-            assertThat(ISO_8859_1.decode(key) + " " + ISO_8859_1.decode(value))
-                .doesNotContain("SECRET"));
+            text.append(ISO_8859_1.decode(key.duplicate())).append(ISO_8859_1.decode(value)));
+    return text.toString();
   }
 
   @Test
-  void the_state_that_is_sent_to_another_replica_has_none_of_it() throws IOException {
-    shard.apply(erase(ID));
+  void the_events_that_were_deleted_long_before_go_too() {
+    shard.apply(ERASED.delete(ID, 700));
+    shard.freeSpace();
+    assertThat(shard.content().keySet())
+        .as("marks of dead events")
+        .anyMatch(key -> key.get(0) == 'K');
 
-    try (FrozenState frozen = shard.machine().freeze();
+    shard.apply(erase(ID));
+    shard.freeSpace();
+
+    assertThat(textOf(shard)).doesNotContain("SECRET");
+  }
+
+  @Test
+  void the_state_that_is_sent_to_another_replica_has_none_of_it(@TempDir Path directory)
+      throws IOException {
+    shard.apply(erase(ID));
+    try (OneShard other = new OneShard(directory, 7);
+        FrozenState frozen = shard.machine().freeze();
         InputStream state = frozen.newStream()) {
-      assertThat(new String(state.readAllBytes(), ISO_8859_1))
-          .contains("before")
-          .doesNotContain("SECRET");
+      other.machine().restore(state);
+      assertThat(textOf(other)).contains("before").doesNotContain("SECRET");
     }
   }
 

@@ -1,11 +1,11 @@
-package io.troupe.sharding.internal.shard.machine.records;
+package io.troupe.sharding.internal.shard.machine.blocks;
 
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.Slices;
 
 /** Groups persistence ids as Pekko does: by the type of their entity, and within it by slices. */
 public final class EntityTypes {
-  static final int SLICES = 1_024;
+  public static final int SLICES = 1_024;
 
   private EntityTypes() {}
 
@@ -20,13 +20,13 @@ public final class EntityTypes {
   }
 
   /** Returns how many slices a query reads, from 1 to all. */
-  static int slicesOf(ReadByOffset query) {
+  public static int slicesOf(ReadByOffset query) {
     long slices = (long) query.getSlices().getMax() - query.getSlices().getMin() + 1;
     return query.hasSlices() ? (int) Math.max(1, Math.min(SLICES, slices)) : SLICES;
   }
 
   /** Returns whether a persistence id, whose type is the right one, falls into some slices. */
-  static boolean isIn(Slices slices, String persistenceId) {
+  public static boolean isIn(Slices slices, String persistenceId) {
     int slice = sliceOf(persistenceId);
     return slice >= slices.getMin() && slice <= slices.getMax();
   }

@@ -1,0 +1,97 @@
+package io.troupe.sharding.internal.shard.machine.blocks;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.proto.store.EventBlock;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.zip.CRC32C;
+import net.jpountz.lz4.LZ4Compressor;
+import net.jpountz.lz4.LZ4Exception;
+import net.jpountz.lz4.LZ4Factory;
+import net.jpountz.lz4.LZ4SafeDecompressor;
+import troupe.shaded.protobuf.UnsafeByteOperations;
+
+/** Turns events into an {@link EventBlock}, and back. Thread-safe. */
+public final class Packing {
+  private static final LZ4Compressor COMPRESSOR = LZ4Factory.fastestInstance().fastCompressor();
+  private static final LZ4SafeDecompressor DECOMPRESSOR =
+      LZ4Factory.fastestInstance().safeDecompressor();
+
+  /** LZ4 cannot shrink bytes by more. */
+  private static final int MAX_RATIO = 256;
+
+  private Packing() {}
+
+  /**
+   * @param events at least one, in the order of their offsets
+   */
+  public static EventBlock pack(List<PackedEvent> events) {
+    ByteBuffer clear = ByteBuffer.allocate(events.stream().mapToInt(PackedEvent::size).sum());
+    Set<String> types = new LinkedHashSet<>();
+    Set<String> tags = new LinkedHashSet<>();
+    for (PackedEvent event : events) {
+      event.writeTo(clear);
+      types.add(EntityTypes.of(event.persistenceId()));
+      event.forEachTag(tags::add);
+    }
+    return EventBlock.newBuilder()
+        .setFirstOffset(events.getFirst().offset())
+        .setLastOffset(events.getLast().offset())
+        .addAllTypes(types)
+        .addAllTags(tags)
+        .setClearBytes(clear.capacity())
+        .setChecksum(checksumOf(clear.array()))
+        .setPacked(UnsafeByteOperations.unsafeWrap(COMPRESSOR.compress(clear.array())))
+        .build();
+  }
+
+  /**
+   * @throws JournalException.Damaged if the block does not have the events that it was made of
+   */
+  public static List<PackedEvent> unpack(EventBlock block) {
+    byte[] packed = block.getPacked().toByteArray();
+    byte[] clear =
+        new byte
+            [Math.clamp(
+                block.getClearBytes(),
+                0,
+                (int) Math.min(Integer.MAX_VALUE, (long) MAX_RATIO * packed.length))];
+    try {
+      if (DECOMPRESSOR.decompress(packed, clear) != block.getClearBytes()
+          || checksumOf(clear) != block.getChecksum()) {
+        throw new JournalException.Damaged("a block of events has the wrong checksum");
+      }
+      ByteBuffer bytes = ByteBuffer.wrap(clear);
+      List<PackedEvent> events = new ArrayList<>();
+      for (int at = 0; at < clear.length; at += events.getLast().size()) {
+        events.add(new PackedEvent(bytes, at));
+      }
+      return events;
+    } catch (LZ4Exception | IndexOutOfBoundsException e) {
+      throw new JournalException.Damaged("a block of events is not readable", e);
+    }
+  }
+
+  /**
+   * Returns the block without some events: the same object if it has none of them, and empty if it
+   * has no other.
+   */
+  public static Optional<EventBlock> without(EventBlock block, Predicate<PackedEvent> isLeftOut) {
+    List<PackedEvent> events = unpack(block);
+    if (!events.removeIf(isLeftOut)) {
+      return Optional.of(block);
+    }
+    return events.isEmpty() ? Optional.empty() : Optional.of(pack(events));
+  }
+
+  private static int checksumOf(byte[] clear) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(clear);
+    return (int) checksum.getValue();
+  }
+}
