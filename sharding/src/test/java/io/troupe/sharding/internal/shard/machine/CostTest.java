@@ -195,7 +195,7 @@ class CostTest {
     return reply.getListing().getRowsList().stream().map(it -> it.getKey().toStringUtf8()).toList();
   }
 
-  /** LevelDB reads a block of each level for a lookup, and a block may have a large object. */
+  /** Their addresses tell all that a purge needs. */
   @Test
   void deleted_events_are_not_looked_up_one_by_one() {
     write(WRITER.append("a", 1, 2_000, "red"));
@@ -234,7 +234,7 @@ class CostTest {
   }
 
   @Test
-  void a_page_with_a_limit_examines_no_more_events_also_if_all_are_deleted() throws IOException {
+  void a_page_with_a_limit_examines_few_blocks_also_if_all_events_are_deleted() throws IOException {
     Query.Builder query =
         Query.newBuilder()
             .setByOffset(ReadByOffset.newBuilder().setTag("t").setTo(100).setLimit(256));
@@ -246,9 +246,15 @@ class CostTest {
     Page full = shard.read(query);
 
     write(deleteEvents("a", 999));
+    write(WRITER.append("a", 1_001, 5_000, "t"));
+    write(deleteEvents("a", 4_999));
+    query.getByOffsetBuilder().setLimit(16);
 
     assertThat(full.getItemsCount()).isEqualTo(256);
-    assertThat(shard.read(query)).isEqualTo(full.toBuilder().clearItems().build());
+    Page empty = shard.read(query);
+    assertThat(empty.getItemsList()).isEmpty();
+    assertThat(empty.getIsEnd()).isFalse();
+    assertThat(empty.getCompleteTo()).isPositive();
   }
 
   /** A query asks all shards for such a page at once, and heartbeats wait behind the answers. */
@@ -287,9 +293,10 @@ class CostTest {
           .isEqualTo(offsets.subList(seen + 1, 10_100));
     }
     write(deleteEvents("a", 10_099));
-    shard.freeSpace();
+    shard.freeAllSpace();
+
     assertThat(shard.offsets("red", 0)).containsExactly(offsets.get(10_099));
-    assertThat(shard.bytes()).isLessThan(500);
+    assertThat(shard.bytes()).isLessThan(600);
   }
 
   @Test
@@ -301,10 +308,11 @@ class CostTest {
     shard.applyAll(
         IntStream.range(0, 2_000).mapToObj(entity -> deleteEvents("id " + entity, 2)).toList());
 
-    assertThat(shard.costOf(() -> write(WRITER.append("b", 1, 20)))).isLessThan(2 * before);
+    // A write may close a block, and may end a run of blocks.
+    assertThat(shard.costOf(() -> write(WRITER.append("b", 1, 20)))).isLessThan(before + 8_000);
 
-    shard.freeSpace();
-    assertThat(shard.content().keySet()).filteredOn(key -> key.get(0) == 'e').hasSize(40);
+    shard.freeAllSpace();
+    assertThat(shard.storedEvents()).isEqualTo(40);
   }
 
   @Test
@@ -314,6 +322,7 @@ class CostTest {
     write(deleteEvents("a", Long.MAX_VALUE));
 
     assertThat(shard.freeSpace()).isLessThan(5);
-    assertThat(shard.content().keySet()).noneMatch(key -> key.get(0) == 'e');
+    shard.freeAllSpace();
+    assertThat(shard.storedEvents()).isZero();
   }
 }

@@ -78,6 +78,11 @@ class KeptEventsTest {
         .toList();
   }
 
+  private long storedEvents() {
+    shard.freeAllSpace();
+    return shard.storedEvents();
+  }
+
   private long storedWithLetter(char letter) {
     return shard.content().keySet().stream().filter(key -> key.get(0) == letter).count();
   }
@@ -98,11 +103,11 @@ class KeptEventsTest {
     apply(release(first));
     apply(release(first));
     assertThat(projected()).containsExactly(3L, 4L, 5L);
-    assertThat(storedWithLetter('e')).isEqualTo(3);
+    assertThat(storedEvents()).isEqualTo(3);
 
     apply(release(kept()));
     assertThat(projected()).containsExactly(5L);
-    assertThat(storedWithLetter('e')).isEqualTo(1);
+    assertThat(storedEvents()).isEqualTo(1);
     assertThat(storedWithLetter('Y') + storedWithLetter('x')).isZero();
     assertThat(shard.status().hasKeptEvents()).isFalse();
   }
@@ -130,7 +135,7 @@ class KeptEventsTest {
     assertThat(projected()).containsExactly(2L, 3L, 4L, 5L);
     apply(release(kept()));
     assertThat(projected()).isEmpty();
-    assertThat(storedWithLetter('e')).isZero();
+    assertThat(storedEvents()).isZero();
   }
 
   @Test
@@ -151,7 +156,7 @@ class KeptEventsTest {
     KeptDeletions beforeErasure = kept();
     apply(erase(ANNA));
     assertThat(projected()).isEmpty();
-    assertThat(storedWithLetter('e')).isZero();
+    assertThat(storedEvents()).isZero();
 
     apply(WRITER.append(ANNA, 1, 2, "tag"));
     apply(keeping(ANNA, 1));

@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
+import io.troupe.sharding.internal.shard.machine.blocks.EventReader;
 import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
 import io.troupe.sharding.internal.shard.machine.blocks.Packing;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
@@ -185,6 +186,29 @@ public final class OneShard implements AutoCloseable {
       machine.freeSpace();
     }
     return steps;
+  }
+
+  /** Frees so much that the shard also sweeps its blocks. */
+  public void freeAllSpace() {
+    apply(Commands.saveSnapshot("large", 1, 1, "x".repeat(2 << 20)));
+    apply(Commands.deleteSnapshots("large", 1));
+    freeSpace();
+  }
+
+  /** Returns how many events the blocks have, dead or not. */
+  public long storedEvents() {
+    machine.durableIndex(); // writes what waits in memory
+    return eventsIn(database, number);
+  }
+
+  public static long eventsIn(StateDatabase database, int shard) {
+    try (StateDatabase.Frozen frozen = database.freeze()) {
+      return EventReader.of(new BlockKeys(new ShardKeys(shard)), frozen)
+          .blocksFrom(0, Integer.MAX_VALUE)
+          .stream()
+          .mapToInt(it -> Packing.unpack(it).size())
+          .sum();
+    }
   }
 
   /** Has a command committed. */

@@ -9,7 +9,6 @@ import static io.troupe.sharding.internal.shard.machine.Commands.putState;
 import static io.troupe.sharding.internal.shard.machine.Commands.remember;
 import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
@@ -288,8 +287,10 @@ class ShardMachineTest {
     shard.apply(deleteEvents(ID, 3_000));
 
     assertThat(shard.offsets("red", 0)).hasSize(1);
-    shard.freeSpace();
-    assertThat(shard.bytes()).isCloseTo(bytes, within(20)); // numbers have grown
+    shard.freeAllSpace();
+    assertThat(shard.storedEvents()).isOne();
+    assertThat(shard.bytes())
+        .isLessThan(bytes + 200); // with the counts of the blocks, and of their index
     assertThat(shard.events(ID)).containsExactly(3_001L);
   }
 }

@@ -123,7 +123,8 @@ class CopiedEventsTest {
     store.freeSpace();
     Manifest increment = store.backUp(target, /* isFull= */ false, TIME, random);
 
-    assertThat(store.keysOfKind('e')).isEqualTo(2);
+    store.freeAllSpace();
+    assertThat(store.storedEvents()).isEqualTo(2);
     try (MachineStore restored = new MachineStore(directory, 3, 2)) {
       BackupChoice choice = BackupChoice.withId(Manifests.describe(increment).id());
       assertThat(restored.restore(target, choice, TIME, progress -> {}))

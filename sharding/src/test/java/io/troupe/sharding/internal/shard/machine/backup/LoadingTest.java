@@ -438,7 +438,7 @@ class LoadingTest {
         .isGreaterThan(16);
 
     assertThat(restore(BackupChoice.newest())).isInstanceOf(AdminResult.Done.class);
-    assertThat(fresh.keysOfKind('e')).isEqualTo(7_000);
+    assertThat(fresh.storedEvents()).isEqualTo(7_000);
   }
 
   private static BackupRecord history(String id, int from, int to, int bytes) {
@@ -473,7 +473,7 @@ class LoadingTest {
     }
 
     assertThat(fresh.keysOfKind('n')).isEqualTo(2);
-    assertThat(fresh.keysOfKind('e')).isEqualTo(4);
+    assertThat(fresh.keysOfKind('G')).isEqualTo(4);
   }
 
   /** Store 1 is the old one, whose clock has jumped. Store 9 was restored from it before. */

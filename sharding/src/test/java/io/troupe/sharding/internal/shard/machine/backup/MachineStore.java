@@ -63,14 +63,11 @@ import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.internal.shard.machine.Durability;
 import io.troupe.sharding.internal.shard.machine.HeldLeases;
 import io.troupe.sharding.internal.shard.machine.OffsetClock;
+import io.troupe.sharding.internal.shard.machine.OneShard;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.ShardMachine;
 import io.troupe.sharding.internal.shard.machine.ShardMemory;
-import io.troupe.sharding.internal.shard.machine.blocks.EventReader;
-import io.troupe.sharding.internal.shard.machine.blocks.Packing;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
-import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
-import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardStorage;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.ByteArrayInputStream;
@@ -359,18 +356,7 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   /** Returns how many events the blocks have, dead or not. */
   long storedEvents() {
     machines.forEach(ShardMachine::durableIndex); // writes what waits in memory
-    long count = 0;
-    for (int shard = 0; shard < shards(); shard++) {
-      try (StateDatabase.Frozen frozen = database.freeze()) {
-        count +=
-            EventReader.of(new BlockKeys(new ShardKeys(shard)), frozen)
-                .blocksFrom(0, Integer.MAX_VALUE)
-                .stream()
-                .mapToInt(it -> Packing.unpack(it).size())
-                .sum();
-      }
-    }
-    return count;
+    return IntStream.range(0, shards()).mapToLong(it -> OneShard.eventsIn(database, it)).sum();
   }
 
   /** Returns how many keys with a letter there are. */

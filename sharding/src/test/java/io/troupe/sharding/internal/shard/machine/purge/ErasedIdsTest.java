@@ -88,7 +88,6 @@ class ErasedIdsTest {
 
     assertThat(shard.events(ID)).isEmpty();
     assertThat(shard.offsets("red", 0)).hasSize(2);
-    shard.machine().freeSpace();
     shard.machine().durableIndex();
     shard.restartMachine();
     assertThat(shard.status().hasErasedEvents()).isTrue();

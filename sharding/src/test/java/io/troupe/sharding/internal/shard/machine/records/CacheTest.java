@@ -89,13 +89,13 @@ class CacheTest {
     large.freeSpace();
     tiny.freeSpace();
 
-    assertThat(large.content()).as("seed " + seed).isEqualTo(tiny.content());
+    assertThat(large.contentOfLevel7()).as("seed " + seed).isEqualTo(tiny.contentOfLevel7());
   }
 
   @Test
   void new_ids_their_events_and_their_snapshots_cost_no_read() {
     write(large, saveSnapshot("first", 1, 1, "state"));
-    write(large, WRITER.append("first", 1, 1, "red"));
+    write(large, WRITER.append("first", 1, 200, "red")); // fills a block
     long before = large.reads();
 
     for (int number = 1; number <= 3; number++) {

@@ -170,6 +170,9 @@ class ShardViewsTest {
   }
 
   private boolean isOnDisk(String text) {
+    while (shard.status().hasErasedEvents()) {
+      shard.machine().freeSpace();
+    }
     String inverted = new String(KeysOfView.inverted(text.getBytes(ISO_8859_1)), ISO_8859_1);
     return shard.content().entrySet().stream()
         .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue()))
