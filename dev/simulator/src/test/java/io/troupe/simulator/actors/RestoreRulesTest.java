@@ -139,7 +139,7 @@ class RestoreRulesTest extends StoreSteps {
   private void restore(Runnable whenClosed) {
     boolean[] hasRun = {false};
     boolean isDone =
-        SteppedRestore.runBesideLog(
+        SteppedRestore.run(
             world,
             NodeProcess.of(world.all().getFirst()),
             target(),

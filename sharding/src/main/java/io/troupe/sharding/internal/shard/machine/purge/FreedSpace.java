@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
-import io.troupe.sharding.internal.shard.machine.rows.Sweep;
-
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.base.DiskRoom;
 import io.troupe.sharding.internal.shard.machine.blocks.DeadEvents;

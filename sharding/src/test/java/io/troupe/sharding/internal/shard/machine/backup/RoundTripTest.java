@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.shard.machine.backup;
 
-import org.junit.jupiter.params.provider.CsvSource;
-
 import static io.troupe.sharding.internal.shard.machine.Commands.claim;
 import static io.troupe.sharding.internal.shard.machine.Commands.deleteEvents;
 import static io.troupe.sharding.internal.shard.machine.Commands.deleteSnapshots;
@@ -52,7 +50,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import troupe.shaded.protobuf.ByteString;
 
 /**
@@ -84,7 +82,7 @@ class RoundTripTest {
       int withBlocks, boolean keepsShards) throws IOException {
     this.withBlocks = withBlocks;
     this.keepsShards = keepsShards;
-    run(Long.getLong("seed", 1), true, 2);
+    run(Long.getLong("seed", 1), 2);
   }
 
   @RepeatedTest(10)
@@ -93,7 +91,7 @@ class RoundTripTest {
     long seed = Long.getLong("seed", 1) + repetition.getCurrentRepetition() - 1;
     withBlocks = seed % 3 == 0 ? 5 : 10;
     keepsShards = seed % 2 == 0;
-    run(seed, seed % 2 == 0, 4);
+    run(seed, 4);
   }
 
   private void run(long seed, int generations) throws IOException {
@@ -122,7 +120,7 @@ class RoundTripTest {
         long passed = store.passed();
         Manifest chosen = List.copyOf(views.keySet()).get(random.nextInt(views.size()));
         store.close();
-        store = newStore(random.nextBoolean() == useNative);
+        store = newStore();
 
         restoreWithInterruptions(store, target, chosen);
 
@@ -211,12 +209,9 @@ class RoundTripTest {
             entity.state().getRevision() > 0 ? List.of(entity.state().toByteString()) : List.of());
   }
 
-  private MachineStore newStore(boolean useNative) throws IOException {
+  private MachineStore newStore() throws IOException {
     return new MachineStore(
-        directory,
-        keepsShards ? 3 : SHARDS.get(random.nextInt(SHARDS.size())),
-        useNative,
-        ++stores);
+        directory, keepsShards ? 3 : SHARDS.get(random.nextInt(SHARDS.size())), ++stores);
   }
 
   /** Any node's clock may be an hour off. */
