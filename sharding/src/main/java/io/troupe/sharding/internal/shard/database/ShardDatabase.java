@@ -22,6 +22,7 @@ import io.troupe.sharding.internal.shard.machine.ShardMachine;
 import io.troupe.sharding.internal.shard.machine.Transfer;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardStorage;
+import io.troupe.sharding.internal.shard.upgrade.OldEventKeys;
 import io.troupe.sharding.ring.Finding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -184,8 +185,11 @@ public final class ShardDatabase implements AutoCloseable {
       throw new IOException("the node has ended");
     }
     try {
-      StateDirectory.convert(directory, settings.stateOptions(), progress);
+      StateDirectory.convert(
+          directory, settings.stateOptions(), (done, total) -> progress.at(done, 2 * total));
       opening = open();
+      OldEventKeys.convertAll(
+          opening.database(), (done, total) -> progress.at(total + done, 2 * total));
     } catch (JournalException.Damaged found) {
       JournalException.Damaged plain = JournalDamage.withoutFix(found);
       Optional<String> objection =

@@ -65,7 +65,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
 
   /** Takes from the database what is kept in memory, too. */
   private void readState() {
-    OldEventKeys.convert(database, parts.keys.shard(), memory.limits(), _ -> {});
+    OldEventKeys.convert(database, parts.keys.shard(), memory.limits(), () -> {});
     parts.read();
     announcedOffset = 0;
     applied = storedIndex();

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.shard.upgrade;
 
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.ProgressListener;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -18,9 +20,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
-import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Packs the events of a shard that has one row for each event, as release fa471d0fd and those
@@ -28,6 +32,8 @@ import java.util.function.LongConsumer;
  * converted, so the work goes on after a crash.
  */
 public final class OldEventKeys {
+  private static final Logger LOG = LoggerFactory.getLogger(OldEventKeys.class);
+
   private static final int BYTES_IN_STEP = 2 << 20;
   private static final int ROW_BYTES = 100;
 
@@ -42,10 +48,10 @@ public final class OldEventKeys {
   private final EventLog log;
   private final StreamIndex addresses;
   private final StagedEvents staged;
-  private final LongConsumer progress;
+  private final Runnable afterStep;
 
   private OldEventKeys(
-      StateDatabase database, int shard, IntUnaryOperator limits, LongConsumer progress) {
+      StateDatabase database, int shard, IntUnaryOperator limits, Runnable afterStep) {
     this.keys = new ShardKeys(shard);
     this.database = database;
     this.overlay = new Overlay(database, limits);
@@ -53,18 +59,45 @@ public final class OldEventKeys {
     this.log = new EventLog(blockKeys, overlay);
     this.addresses = new StreamIndex(blockKeys, overlay);
     this.staged = new StagedEvents(blockKeys, database, overlay, log);
-    this.progress = progress;
+    this.afterStep = afterStep;
   }
 
   /**
    * Converts a shard, unless it has blocks already. Nothing else may use the shard meanwhile.
    *
    * @param limits see {@link Overlay#limit}
-   * @param progress gets the bytes of each step. Each event counts twice: it is sorted, and packed
+   * @param afterStep may throw to stop the work
    */
   public static void convert(
-      StateDatabase database, int shard, IntUnaryOperator limits, LongConsumer progress) {
-    new OldEventKeys(database, shard, limits, progress).run();
+      StateDatabase database, int shard, IntUnaryOperator limits, Runnable afterStep) {
+    new OldEventKeys(database, shard, limits, afterStep).run();
+  }
+
+  /**
+   * Converts all shards of a database. After a failure, the rest is left to the machines of the
+   * shards, which try again, and have damage repaired.
+   */
+  public static void convertAll(StateDatabase database, ProgressListener progress) {
+    try {
+      List<Integer> shards = new ArrayList<>();
+      database.seekEach(
+          new ShardKeys(0).all(),
+          (key, _) -> {
+            int shard = ByteBuffer.wrap(key).getInt(); // negative among the blocks
+            return shard >= 0 && shards.add(shard)
+                ? Optional.of(new ShardKeys(shard + 1).all())
+                : Optional.empty();
+          });
+      for (int shard : shards) {
+        convert(
+            database,
+            shard,
+            usual -> usual,
+            () -> progress.at(shards.indexOf(shard), shards.size()));
+      }
+    } catch (JournalException failed) {
+      LOG.warn("Not all events could be packed now: {}", failed.getMessage());
+    }
   }
 
   private void run() {
@@ -79,8 +112,8 @@ public final class OldEventKeys {
         .filter(it -> it.getStage() == LoadStatus.Stage.LOADING)
         .isEmpty()) { // else the restore may bring earlier events
       log.read();
-      for (long bytes = staged.packSome(); bytes > 0; bytes = staged.packSome()) {
-        write(bytes);
+      while (staged.packSome()) {
+        write();
       }
     }
   }
@@ -90,9 +123,11 @@ public final class OldEventKeys {
     NavigableMap<byte[], ByteBuffer> rows = rowsFrom(prefix, prefix);
     boolean hasAny = !rows.isEmpty();
     for (; !rows.isEmpty(); rows = rowsFrom(rows.lastKey(), prefix)) {
-      long bytes = kind == EVENTS ? stage(rows) : 0;
+      if (kind == EVENTS) {
+        stage(rows);
+      }
       rows.keySet().forEach(overlay::delete);
-      write(bytes);
+      write();
     }
     if (hasAny) {
       database.compact(prefix, ShardKeys.afterAllWith(prefix));
@@ -113,15 +148,13 @@ public final class OldEventKeys {
     return rows;
   }
 
-  private long stage(Map<byte[], ByteBuffer> rows) {
-    long bytes = rows.values().stream().mapToLong(ByteBuffer::remaining).sum();
+  private void stage(Map<byte[], ByteBuffer> rows) {
     Map<Long, List<EventRecord>> byStream = new TreeMap<>();
     rows.forEach((key, value) ->
         byStream
             .computeIfAbsent(ShardKeys.lastLongButOne(key), _ -> new ArrayList<>())
             .add(Overlay.parse(value, EventRecord.parser())));
     byStream.forEach(this::stage);
-    return bytes;
   }
 
   private void stage(long number, List<EventRecord> records) {
@@ -142,8 +175,8 @@ public final class OldEventKeys {
     overlay.put(keys.stream(id), stream.build());
   }
 
-  private void write(long bytes) {
+  private void write() {
     overlay.write();
-    progress.accept(bytes);
+    afterStep.run();
   }
 }

@@ -111,7 +111,7 @@ class EventBlocksTest {
                 database,
                 SHARD,
                 _ -> 4_000,
-                _ -> {
+                () -> {
                   if (--left[0] == 0) {
                     throw new CancellationException();
                   }

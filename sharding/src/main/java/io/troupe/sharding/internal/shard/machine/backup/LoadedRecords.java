@@ -120,7 +120,7 @@ public final class LoadedRecords {
    * Packs some of the events that have come without a block, and returns whether there were any.
    */
   boolean packSome() {
-    return staged.packSome() > 0;
+    return staged.packSome();
   }
 
   private void load(History history, boolean keepsCuts) {

@@ -43,10 +43,10 @@ public final class StagedEvents {
   }
 
   /**
-   * Packs the next events, and returns their size; 0 if none was left. Call it only when no more
-   * can be added.
+   * Packs the next events, and returns whether there were any. Call it only when no more can be
+   * added.
    */
-  public long packSome() {
+  public boolean packSome() {
     List<PackedEvent> events = new ArrayList<>();
     long[] bytes = {0};
     overlay.scan(
@@ -66,6 +66,6 @@ public final class StagedEvents {
       database.compact(keys.staged(0), keys.staged(Long.MAX_VALUE));
     }
     hasPacked = !events.isEmpty();
-    return bytes[0];
+    return hasPacked;
   }
 }
