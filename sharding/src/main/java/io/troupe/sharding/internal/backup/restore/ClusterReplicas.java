@@ -92,9 +92,7 @@ public record ClusterReplicas(
           ? CompletableFuture.failedStage(new NoAnswer("has a replica that does not catch up"))
           : steps.pause(POLL);
     }
-    return status.getPauseMillis() == 0
-        ? CompletableFuture.completedStage(false)
-        : steps.pause(Duration.ofMillis(status.getPauseMillis())).thenApply(paused -> false);
+    return CompletableFuture.completedStage(false);
   }
 
   private boolean hasPassed(Duration time, long fromNanos) {
