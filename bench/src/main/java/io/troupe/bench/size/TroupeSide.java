@@ -88,7 +88,7 @@ final class TroupeSide extends Side {
         + """
         pekko.cluster.min-nr-of-members = 1
         troupe { node-id = %s, data-dir = "%s" }
-        troupe.sharding { %s, replace-lost-disk-after = off, backup.max-rate = 0 }
+        troupe.sharding { %s, replace-lost-disk-after = off }
         """
             .formatted(idOf(node), seeds.directoryOf(node), founding);
   }
