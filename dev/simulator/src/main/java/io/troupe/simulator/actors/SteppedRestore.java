@@ -124,6 +124,12 @@ final class SteppedRestore implements Destination, Replicas {
     return Heap.USUAL;
   }
 
+  /** Small, so that faults strike between the batches of a shard. */
+  @Override
+  public int batchBytes() {
+    return 92 << 10;
+  }
+
   @Override
   public int maxCommandBytes() {
     return real.maxCommandBytes();

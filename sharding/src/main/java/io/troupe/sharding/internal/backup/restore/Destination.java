@@ -18,6 +18,11 @@ public interface Destination {
   /** Returns {@code max-object-bytes}, which a load of one record may exceed a little. */
   int maxCommandBytes();
 
+  /** Returns the size of a full batch of records, which only a simulation lowers. */
+  default int batchBytes() {
+    return 960 << 10;
+  }
+
   /** Returns whether all nodes understand a feature. */
   default boolean supports(Feature feature) {
     return true;

@@ -108,7 +108,7 @@ class CopiesTest {
     copy.machine().commit(index);
     assertThat(copy.content()).as("seed " + seed).isEqualTo(original.content());
     copy.reopen();
-    assertThat(copy.machine().appliedIndex()).isIn(0L, original.machine().appliedIndex());
+    assertThat(copy.machine().appliedIndex()).isIn(0L, index - 1, index);
   }
 
   @Test
