@@ -150,7 +150,7 @@
             <type>pom</type>
             <scope>import</scope>
           </dependency>
-          <!-- This Pekko asks for org.lz4, which gets no more fixes. Its successor is below. -->
+          <!-- This Pekko asks for org.lz4, which gets no more fixes. troupe-sharding brings its successor. -->
           <dependency>
             <groupId>org.apache.pekko</groupId>
             <artifactId>pekko-serialization-jackson_2.13</artifactId>
@@ -178,11 +178,6 @@
         <dependency>
           <groupId>org.apache.pekko</groupId>
           <artifactId>pekko-discovery_2.13</artifactId>
-        </dependency>
-        <dependency>
-          <groupId>at.yawk.lz4</groupId>
-          <artifactId>lz4-java</artifactId>
-          <version>1.17.1</version>
         </dependency>
       </dependencies>
       <build>
