@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class JarClasses extends ClassLoader {
   private static final Pattern LEFT_OUT =
       Pattern.compile(
-          "org\\.apache\\.pekko\\.|scala\\.|com\\.typesafe\\.|troupe\\.shaded\\.(?!protobuf|tink|gson|commons)|org\\.fusesource\\.");
+          "org\\.apache\\.pekko\\.|scala\\.|com\\.typesafe\\.|troupe\\.shaded\\.(?!protobuf|tink|gson|commons)|org\\.fusesource\\.|org\\.rocksdb\\.|net\\.jpountz\\.");
 
   JarClasses() {
     super(JarClasses.class.getClassLoader());
