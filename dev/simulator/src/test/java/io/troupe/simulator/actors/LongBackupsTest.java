@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,9 @@ class LongBackupsTest extends StoreSteps {
   private static final int IDS = 20;
   private static final int EVENT_BYTES = 20_000;
 
+  /** At this rate, a usual page of blocks would outlast two cuts. */
+  private static final int PAGE_BYTES = 96 << 10;
+
   @TempDir private Path directory;
 
   /** The writes go round the ids, so their number tells the history of each. */
@@ -41,6 +45,13 @@ class LongBackupsTest extends StoreSteps {
 
   /** The size of each piece that the target has ever had. */
   private final Map<Path, Long> uploads = new HashMap<>();
+
+  private final Random random = new Random(1);
+
+  @Override
+  void prepare() {
+    world.capLimitsAt(PAGE_BYTES);
+  }
 
   @Test
   @OwnWorld
@@ -159,12 +170,14 @@ class LongBackupsTest extends StoreSteps {
   }
 
   private void writeTo(int node, String id, int after, int bytes) {
+    byte[] payload = new byte[bytes];
+    random.nextBytes(payload);
     Append.Builder append = Append.newBuilder().setPersistenceId(id).setAfter(after);
     append
         .addEventsBuilder()
         .setSequenceNr(after + 1)
         .getEventBuilder()
-        .setPayload(ByteString.copyFrom(new byte[bytes]));
+        .setPayload(ByteString.copyFrom(payload));
     Command command = Command.newBuilder().setAppend(append).build();
     assertThat(world.get(world.shards(node).of(id).write(command)).hasDone()).isTrue();
   }

@@ -8,18 +8,22 @@ import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.raft.RaftMessage;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.simulator.Loss;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import troupe.shaded.protobuf.ByteString;
 
 /** I100 and L100: a node was away, and gets what it has missed, or else copies that end. */
 @Steps.Given(
@@ -36,6 +40,7 @@ class MissedLogTest extends StoreSteps {
   /** The snapshots of which a chunk was sent, for each shard. */
   private final Map<GroupId, Set<Object>> copies = new HashMap<>();
 
+  private final Random random = new Random(1);
   private int ids;
   private int leader;
   private int away;
@@ -339,9 +344,25 @@ class MissedLogTest extends StoreSteps {
       do {
         id = "id" + ids++;
       } while (world.shards(node).numberOf(id) != shard);
-      world.writeEvents(node, id, "t".repeat(200), 0, 0, 4);
+      writeRandomEvents(node, id);
       world.pass(Duration.ofMillis(200));
     }
+  }
+
+  /** Random bytes take as much room in a block as in the log. */
+  private void writeRandomEvents(int node, String id) {
+    Append.Builder append = Append.newBuilder().setPersistenceId(id);
+    for (int number = 1; number <= 4; number++) {
+      byte[] payload = new byte[220];
+      random.nextBytes(payload);
+      append
+          .addEventsBuilder()
+          .setSequenceNr(number)
+          .getEventBuilder()
+          .setPayload(ByteString.copyFrom(payload));
+    }
+    Command command = Command.newBuilder().setAppend(append).build();
+    assertThat(world.get(world.shards(node).of(id).write(command)).hasDone()).isTrue();
   }
 
   private GroupStatus status(int node) {

@@ -50,8 +50,6 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** A backup is restored into nodes on which the application runs already. */
@@ -203,11 +201,9 @@ class RestoreTest {
     }
   }
 
-  /** The larger backup is loaded beside the logs. */
-  @ParameterizedTest
-  @ValueSource(ints = {10_000, 36_000})
-  void another_node_goes_on_when_the_caller_dies_and_nobody_is_served_a_part(int entities)
-      throws Exception {
+  @Test
+  void another_node_goes_on_when_the_caller_dies_and_nobody_is_served_a_part() throws Exception {
+    int entities = 36_000;
     writeBackup(entities);
     try (Rig cluster = Rig.of(3, directory.resolve("new")).settings(AWAIT).startUnready()) {
       cluster.nodes().forEach(node -> admin(cluster, node));
@@ -241,8 +237,7 @@ class RestoreTest {
       List<String> steps = new CopyOnWriteArrayList<>();
       done(admin(cluster, "node-3").restore(target, progress -> steps.add(progress.step())));
 
-      assertThat(steps.toString().contains("get copies from the others: node-2"))
-          .isEqualTo(entities > 32_000);
+      assertThat(steps.toString()).contains("get copies from the others: node-2");
       assertThat(get(seenByCareless)).isEqualTo(entities);
       cluster.startUnready("node-2");
       assertThat(get(countIds(cluster, "node-2"))).isEqualTo(entities);

@@ -2,6 +2,7 @@ package io.troupe.sharding.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.RandomText;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.File;
@@ -25,7 +26,7 @@ final class Ballast {
   static final String WRITER = HistoryNodes.FOUNDERS.get(0);
   static final String READER = HistoryNodes.FOUNDERS.get(2);
 
-  private static final String VALUE = "x".repeat(10_000);
+  private static final int EVENT_BYTES = 10_000;
   private static final int EVENTS_IN_MEGABYTE = 100;
 
   /** Too few for a snapshot. */
@@ -65,7 +66,8 @@ final class Ballast {
     List<CompletionStage<Message.Answer>> answers = new ArrayList<>();
     for (EntityRef<Message.Command> entity : entities) {
       for (int event = 0; event < EVENTS_OF_ENTITY; event++) {
-        answers.add(entity.ask(to -> new Message.Put(VALUE, to), BridgedCluster.PATIENCE));
+        String value = RandomText.of(EVENT_BYTES);
+        answers.add(entity.ask(to -> new Message.Put(value, to), BridgedCluster.PATIENCE));
       }
     }
     answers.forEach(answer -> answer.toCompletableFuture().join());

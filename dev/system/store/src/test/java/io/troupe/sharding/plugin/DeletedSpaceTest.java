@@ -11,6 +11,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 class DeletedSpaceTest extends OnJournal {
   private static final int MEGABYTE = 1 << 20;
 
+  private final Random random = new Random(1);
   private Path shards;
 
   @Override
@@ -30,13 +32,19 @@ class DeletedSpaceTest extends OnJournal {
         .withFallback(NodeSettings.alone(directory));
   }
 
+  private byte[] randomEvent() {
+    byte[] event = new byte[4_000];
+    random.nextBytes(event);
+    return event;
+  }
+
   private long bytesOnDisk() {
     return Arrays.stream(shards.toFile().listFiles()).mapToLong(File::length).sum();
   }
 
   @Test
   void the_space_of_deleted_events_comes_back_without_further_writes() {
-    Object[] events = Stream.generate(() -> new byte[4_000]).limit(20).toArray();
+    Object[] events = Stream.generate(this::randomEvent).limit(20).toArray();
     List<String> ids = IntStream.range(0, 200).mapToObj(number -> id + number).toList();
     ids.forEach(each -> journal.write(JournalDriver.atomic(each, WRITER, 1, events)));
     until("the events are on the disk", () -> bytesOnDisk(), bytes -> bytes > 14 * MEGABYTE);

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.JournalDriver.Replayed;
 import io.troupe.rig.NodeSettings;
+import io.troupe.sharding.RandomText;
 import io.troupe.sharding.StateTables;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One node whose write buffer is so small that it answers from its tables. */
 class StateTablesTest {
   private static final String WRITER = "writer";
-  private static final String PAYLOAD = "x".repeat(4_000);
+  private static final int EVENT_BYTES = 4_000;
   private static final int ENTITIES = 10;
 
   @TempDir Path directory;
@@ -46,7 +47,7 @@ class StateTablesTest {
   private static void write(JournalDriver journal, String id, long from, int events) {
     AtomicWrite[] writes =
         LongStream.range(from, from + events)
-            .mapToObj(number -> JournalDriver.atomic(id, WRITER, number, PAYLOAD))
+            .mapToObj(number -> JournalDriver.atomic(id, WRITER, number, RandomText.of(EVENT_BYTES)))
             .toArray(AtomicWrite[]::new);
     assertThat(journal.write(writes).of(WriteMessageSuccess.class)).hasSize(events);
   }

@@ -1,6 +1,7 @@
 package io.troupe.sharding.size;
 
 import io.troupe.rig.samples.ScriptedActor;
+import io.troupe.sharding.RandomText;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -60,7 +61,7 @@ final class EventWriter {
       return;
     }
     long asked = System.nanoTime();
-    String event = String.valueOf((char) ('a' + acknowledged.get() % 26)).repeat(EVENT_BYTES);
+    String event = RandomText.of(EVENT_BYTES);
     actor.persist(
         event,
         written -> {
