@@ -134,7 +134,6 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   /** The violation that an actor caused: if it were thrown there, the actor would just restart. */
   private @Nullable InvariantViolation violation;
-  private int maxLimit = Integer.MAX_VALUE;
 
   ActorWorld(Setup setup, Optional<Appendable> traceSink) {
     this.setup = setup;
@@ -194,12 +193,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   /** Returns the size of a page or a step in the place of the usual size. */
   int limit(int usual) {
-    return Math.min(usual, maxLimit);
-  }
-
-  /** No page or step is larger than this from now on. */
-  void capLimitsAt(int max) {
-    maxLimit = max;
+    return usual;
   }
 
   /** Returns what shuffles and delays the turns of a process's actors, if anything does. */

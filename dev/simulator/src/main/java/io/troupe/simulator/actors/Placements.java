@@ -6,7 +6,6 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.ShardPlanner;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.Sometimes;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +93,7 @@ record Placements(StoreSimulation world, ShardOperator operator) {
   /** Returns the shards of which a node has a replica, or a state on its disk. */
   private static Set<Integer> shardsOn(ActorNode<?> node, int shards) {
     Set<Integer> found = new TreeSet<>();
-    node.states().keySet().forEach(key -> found.add(ByteBuffer.wrap(key).getInt()));
+    node.states().keySet().forEach(key -> found.add(SimulatedDamage.shardOf(key)));
     IntStream.range(0, shards)
         .filter(shard -> hasReplica(node, "shard-" + shard))
         .forEach(found::add);

@@ -35,9 +35,6 @@ class LongBackupsTest extends StoreSteps {
   private static final int IDS = 20;
   private static final int EVENT_BYTES = 20_000;
 
-  /** At this rate, a usual page of blocks would outlast two cuts. */
-  private static final int PAGE_BYTES = 96 << 10;
-
   @TempDir private Path directory;
 
   /** The writes go round the ids, so their number tells the history of each. */
@@ -47,11 +44,6 @@ class LongBackupsTest extends StoreSteps {
   private final Map<Path, Long> uploads = new HashMap<>();
 
   private final Random random = new Random(1);
-
-  @Override
-  void prepare() {
-    world.capLimitsAt(PAGE_BYTES);
-  }
 
   @Test
   @OwnWorld

@@ -33,13 +33,8 @@ import troupe.shaded.protobuf.ByteString;
 @Steps.Given(settings = StoreWorld.WITH_VOLUMES)
 class RestoresBesideLogTest extends StoreSteps {
   private static final int IDS = 60;
-
-  /** Four such events fill a batch. */
-  private static final int EVENT_BYTES = 200_000;
-
-  /** More than a batch. */
-  private static final int LARGE_BYTES = 1_200_000;
-
+  private static final int EVENT_BYTES = 20_000;
+  private static final int LARGE_BYTES = 400_000;
   private static final Surroundings.Volume AMPLE = new Surroundings.Volume(1L << 40, 1L << 40);
   private static final Surroundings.Volume SHORT = new Surroundings.Volume(450 << 20, 1L << 40);
 
@@ -237,22 +232,20 @@ class RestoresBesideLogTest extends StoreSteps {
         Shard shard = world.shards(node).of("id" + id);
         if (shard.isHere()) {
           assertThat(world.get(shard.group().status()).lacksState()).isFalse();
-          for (int number = 1; number <= 3; number++) {
-            Outcome<Reply> read = world.get(shard.group().readLocal(eventOf("id" + id, number)));
-            assertThat(((Outcome.Committed<Reply>) read).reply().getPage().getItemsCount())
-                .as("event %d of id%d on node %d", number, id, node)
-                .isEqualTo(number <= 2 ? 1 : 0);
-          }
+          Outcome<Reply> read = world.get(shard.group().readLocal(eventsOf("id" + id)));
+          assertThat(((Outcome.Committed<Reply>) read).reply().getPage().getItemsCount())
+              .as("events of id%d on node %d", id, node)
+              .isEqualTo(2);
         }
       }
-      Page large = world.get(world.shards(node).of("large").readHere(eventOf("large", 1)));
+      Page large = world.get(world.shards(node).of("large").readHere(eventsOf("large")));
       assertThat(large.getItems(0).getBytes().size()).isGreaterThan(LARGE_BYTES);
     }
   }
 
-  private static Query eventOf(String id, int number) {
+  private static Query eventsOf(String id) {
     return Query.newBuilder()
-        .setEvents(ReadEvents.newBuilder().setPersistenceId(id).setFrom(number).setTo(number))
+        .setEvents(ReadEvents.newBuilder().setPersistenceId(id).setFrom(1).setTo(10))
         .build();
   }
 

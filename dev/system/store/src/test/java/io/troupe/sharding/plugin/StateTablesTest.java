@@ -47,7 +47,8 @@ class StateTablesTest {
   private static void write(JournalDriver journal, String id, long from, int events) {
     AtomicWrite[] writes =
         LongStream.range(from, from + events)
-            .mapToObj(number -> JournalDriver.atomic(id, WRITER, number, RandomText.of(EVENT_BYTES)))
+            .mapToObj(
+                number -> JournalDriver.atomic(id, WRITER, number, RandomText.of(EVENT_BYTES)))
             .toArray(AtomicWrite[]::new);
     assertThat(journal.write(writes).of(WriteMessageSuccess.class)).hasSize(events);
   }

@@ -33,6 +33,11 @@ public final class Cut implements AutoCloseable {
   /** Well within the time after which replicas end a cut. */
   private static final Duration KEEP_INTERVAL = FrozenCuts.MAX_IDLE.dividedBy(4);
 
+  /** The size of a page of blocks. At a low rate it is less, as a cut ends only between pages. */
+  private static final int MAX_BLOCK_BYTES = 768 << 10;
+
+  private static final int PAGES_IN_SECOND = 16;
+
   private static final long MAX_UNREAD_NANOS = Duration.ofMinutes(10).toNanos();
 
   /** No replica of a shard has the cut any more. Take a new one, and begin again. */
@@ -48,6 +53,7 @@ public final class Cut implements AutoCloseable {
   private final List<Shard> shards;
   private final List<ReplicaChoice> replicas;
   private final Throttle throttle;
+  private final int blockBytes;
   private final Steps steps;
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile long millis;
@@ -58,6 +64,9 @@ public final class Cut implements AutoCloseable {
     this.shards = shards;
     this.replicas = shards.stream().map(it -> new ReplicaChoice(it, transport, steps)).toList();
     this.throttle = new Throttle(settings.bytesPerSecond(), steps);
+    long rate = settings.bytesPerSecond();
+    this.blockBytes =
+        rate == 0 ? MAX_BLOCK_BYTES : (int) Math.min(MAX_BLOCK_BYTES, rate / PAGES_IN_SECOND);
     this.steps = steps;
   }
 
@@ -182,7 +191,10 @@ public final class Cut implements AutoCloseable {
   }
 
   private ReadCut.Builder ofBackup(int shard, Optional<BaseCut> base, boolean withBlocks) {
-    return request(shard, base).toBuilder().setWithKeptEvents(true).setWithBlocks(withBlocks);
+    return request(shard, base).toBuilder()
+        .setWithKeptEvents(true)
+        .setWithBlocks(withBlocks)
+        .setBlockBytes(withBlocks ? blockBytes : 0);
   }
 
   private CompletionStage<CutPage> read(ReadCut request) {

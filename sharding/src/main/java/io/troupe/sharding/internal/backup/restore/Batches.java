@@ -25,7 +25,6 @@ import troupe.shaded.protobuf.ByteString;
  * thread.
  */
 final class Batches implements ChainReader.Sink {
-  
 
   private static final int BYTES_OF_REQUEST = 1 << 10;
 
@@ -73,7 +72,8 @@ final class Batches implements ChainReader.Sink {
     this.destination = destination;
     this.receiver = receiver;
     this.answered = new ArrayBlockingQueue<>(loaded.size());
-    this.batchBytes = Math.min(destination.batchBytes(), destination.maxCommandBytes() - BYTES_OF_REQUEST);
+    this.batchBytes =
+        Math.min(destination.batchBytes(), destination.maxCommandBytes() - BYTES_OF_REQUEST);
     // A node takes large writes of four times the largest size at once.
     this.maxWaitingBytes =
         Math.min(destination.heap().budget(MAX_WAITING_BYTES), 2L * destination.maxCommandBytes());

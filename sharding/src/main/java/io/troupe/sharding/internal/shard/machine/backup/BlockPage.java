@@ -4,15 +4,17 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.SavedBlock;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutPage;
+import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.store.EventBlock;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
 import io.troupe.sharding.internal.shard.machine.blocks.Packing;
 import io.troupe.sharding.internal.shard.machine.records.Events;
 import io.troupe.sharding.internal.shard.machine.records.KeptEvents;
-import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -22,18 +24,20 @@ import java.util.function.Predicate;
  * event that the backup must not get: one that is gone, or outside the backup's offsets.
  */
 final class BlockPage {
-  private static final int FULL_BYTES = 768 << 10;
 
   private final ShardKeys keys;
   private final FrozenShard state;
   private final CutPage.Builder page;
   private final long lastOffset;
+  private final int fullBytes;
+  private final Map<String, StreamRecord> streams = new HashMap<>();
 
-  BlockPage(ShardKeys keys, FrozenShard state, CutPage.Builder page, long lastOffset) {
+  BlockPage(ShardKeys keys, FrozenShard state, CutPage.Builder page, ReadCut request) {
     this.keys = keys;
     this.state = state;
     this.page = page;
-    this.lastOffset = lastOffset;
+    this.lastOffset = RecordPage.lastOffsetOf(request);
+    this.fullBytes = Math.max(request.getBlockBytes(), RecordPage.FULL_BYTES);
   }
 
   /** Names the next page, if any block has an offset from this one on. */
@@ -45,13 +49,18 @@ final class BlockPage {
   }
 
   void addFrom(long offset) {
-    List<EventBlock> blocks = state.events().blocksFrom(offset, state.limit(FULL_BYTES));
+    // Then each event costs a look-up, and the page stays small.
+    boolean mayHaveUnmarked = state.hasAny(keys.allPurged()) || state.hasAny(keys.erasedStreams());
+    List<EventBlock> blocks =
+        state
+            .events()
+            .blocksFrom(offset, state.limit(mayHaveUnmarked ? RecordPage.FULL_BYTES : fullBytes));
     if (blocks.isEmpty()) {
       return;
     }
     long end = blocks.getLast().getLastOffset();
     NavigableSet<Long> dead = state.events().deadWithin(offset, end);
-    boolean mayHaveUnmarked = state.hasAny(keys.allPurged()) || state.hasAny(keys.erasedStreams());
+
     Predicate<PackedEvent> isLeftOut =
         it ->
             it.offset() < offset
@@ -70,11 +79,7 @@ final class BlockPage {
   }
 
   private boolean isGone(PackedEvent event) {
-    StreamRecord stream =
-        state
-            .get(keys.stream(event.persistenceId()))
-            .map(it -> Overlay.parse(it, StreamRecord.parser()))
-            .orElse(StreamRecord.getDefaultInstance());
+    StreamRecord stream = streams.computeIfAbsent(event.persistenceId(), state::streamOf);
     return !Events.hasAfter(stream, KeptEvents.goneTo(stream), event);
   }
 

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.proto.cut.RoundBases;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.shard.machine.blocks.EventReader;
 import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
@@ -64,7 +65,7 @@ final class FrozenShard {
     CutPage.Builder page = CutPage.newBuilder();
     if (request.hasFrom()) {
       RecordPage records = new RecordPage(keys, this, page, request);
-      BlockPage blocks = new BlockPage(keys, this, page, RecordPage.lastOffsetOf(request));
+      BlockPage blocks = new BlockPage(keys, this, page, request);
       Section section = request.getFrom().getSection();
       DecisionPage decisions = new DecisionPage(keys, this, records, request);
       if (DecisionPage.includes(section)) {
@@ -143,6 +144,13 @@ final class FrozenShard {
           return !isFull[0];
         });
     return new Batch(entries, !isFull[0]);
+  }
+
+  /** Returns the record of a persistence id; the default instance if there is none. */
+  StreamRecord streamOf(String id) {
+    return get(keys.stream(id))
+        .map(it -> Overlay.parse(it, StreamRecord.parser()))
+        .orElse(StreamRecord.getDefaultInstance());
   }
 
   EventReader events() {

@@ -157,7 +157,9 @@ public final class LoadedRecords {
     }
     if (unpacked.isEmpty()) {
       addresses.add(stream, EventAddress.decode(history.getAddresses()));
-    } else { // such histories may come in any order
+    } else { // such histories may come in any order, also after those of a converted shard
+      addresses.detach(stream.build());
+      stream.clearAddresses();
       addresses.putGroups(stream.getNumber(), unpacked.stream().map(PackedEvent::address).toList());
     }
     if (!history.getWriter().isEmpty()) {

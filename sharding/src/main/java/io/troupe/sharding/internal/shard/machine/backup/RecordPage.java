@@ -37,7 +37,7 @@ import troupe.shaded.protobuf.ByteString;
  */
 final class RecordPage {
   /** A page ends with the record that reaches this size. */
-  private static final int FULL_BYTES = 96 << 10;
+  static final int FULL_BYTES = 96 << 10;
 
   private static final int ADDRESSES_IN_RECORD = 512;
 
@@ -242,12 +242,13 @@ final class RecordPage {
     long last = after;
     long room = FULL_BYTES - bytes;
     for (EventAddress address : addresses) {
-      room -= address.bytes();
+      EventRecord event = state.events().require(address).record();
+      room -= event.getSerializedSize();
       if (room < 0 && last > after) {
         isClosed = true;
         break;
       }
-      history.addEvents(requireNext(state.events().require(address).record(), last));
+      history.addEvents(requireNext(event, last));
       last = address.sequenceNr();
     }
     return last;

@@ -10,17 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
-import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
-import net.jpountz.lz4.LZ4SafeDecompressor;
 import troupe.shaded.protobuf.UnsafeByteOperations;
 
 /** Turns events into an {@link EventBlock}, and back. Thread-safe. */
 public final class Packing {
-  private static final LZ4Compressor COMPRESSOR = LZ4Factory.fastestInstance().fastCompressor();
-  private static final LZ4SafeDecompressor DECOMPRESSOR =
-      LZ4Factory.fastestInstance().safeDecompressor();
+  /** In Java: the native library would leave a temporary file behind at each kill. */
+  private static final LZ4Factory LZ4 = LZ4Factory.safeInstance();
 
   /** LZ4 cannot shrink bytes by more. */
   private static final int MAX_RATIO = 256;
@@ -46,7 +43,7 @@ public final class Packing {
         .addAllTags(tags)
         .setClearBytes(clear.capacity())
         .setChecksum(checksumOf(clear.array()))
-        .setPacked(UnsafeByteOperations.unsafeWrap(COMPRESSOR.compress(clear.array())))
+        .setPacked(UnsafeByteOperations.unsafeWrap(LZ4.fastCompressor().compress(clear.array())))
         .build();
   }
 
@@ -62,7 +59,7 @@ public final class Packing {
                 0,
                 (int) Math.min(Integer.MAX_VALUE, (long) MAX_RATIO * packed.length))];
     try {
-      if (DECOMPRESSOR.decompress(packed, clear) != block.getClearBytes()
+      if (LZ4.safeDecompressor().decompress(packed, clear) != block.getClearBytes()
           || checksumOf(clear) != block.getChecksum()) {
         throw new JournalException.Damaged("a block of events has the wrong checksum");
       }

@@ -30,12 +30,12 @@ public record StreamIndex(BlockKeys keys, Overlay overlay) {
     stream.setAddresses(EventAddress.encode(all));
   }
 
-  /** Moves the addresses of a record that is going to be erased into a group. */
+  /** Copies the addresses of a record into a group, as the record is going to lose them. */
   public void detach(StreamRecord stream) {
     putGroups(stream.getNumber(), EventAddress.decode(stream.getAddresses()));
   }
 
-  /** Adds addresses that follow each other, and come before all that the record has. */
+  /** Adds addresses that follow each other, to a stream whose record has none. */
   public void putGroups(long stream, List<EventAddress> addresses) {
     for (int from = 0; from < addresses.size(); from += MAX_IN_GROUP) {
       List<EventAddress> group =

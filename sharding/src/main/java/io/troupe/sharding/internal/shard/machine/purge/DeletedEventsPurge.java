@@ -94,7 +94,7 @@ public final class DeletedEventsPurge {
       }
       room -= gone.size();
       long purgedTo = room > 0 ? goneTo : gone.getLast().sequenceNr();
-      addresses.dropGroups(work.stream(), work.purgedTo(), purgedTo);
+      addresses.dropGroups(work.stream(), 0, purgedTo); // a group may be younger than its marks
       if (room == 0) {
         overlay.putLongs(keys.purged(work.stream()), purgedTo);
         break;

@@ -32,6 +32,7 @@ import io.troupe.sharding.internal.shard.machine.Commands.Writer;
 import io.troupe.sharding.internal.shard.machine.OneShard;
 import io.troupe.sharding.internal.shard.machine.RandomCommands;
 import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
+import io.troupe.sharding.internal.shard.machine.storage.BlockKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -300,7 +301,7 @@ class CutTest {
   @Test
   void a_replica_that_lacks_an_event_gives_no_page() {
     shard.apply(WRITER.append("a", 1, 3));
-    shard.lose(new ShardKeys(7).event(1, 2));
+    shard.lose(new BlockKeys(new ShardKeys(7)).openBlock());
     BaseCut cut = cut();
 
     assertThatThrownBy(() -> all(cut)).isInstanceOf(JournalException.Damaged.class);

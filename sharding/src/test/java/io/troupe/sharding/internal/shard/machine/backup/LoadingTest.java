@@ -26,10 +26,12 @@ import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus.Stage;
+import io.troupe.sharding.internal.proto.restore.Opening;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadIds;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
@@ -41,6 +43,8 @@ import io.troupe.sharding.internal.shard.machine.Commands.Writer;
 import io.troupe.sharding.internal.shard.machine.GuestCommands;
 import io.troupe.sharding.internal.shard.machine.HeldLeases;
 import io.troupe.sharding.internal.shard.machine.ViewCommands;
+import io.troupe.sharding.internal.shard.machine.blocks.EventAddress;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
 import io.troupe.sharding.internal.shard.machine.records.Guests;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.sharding.spi.BackupTarget;
@@ -56,6 +60,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -450,6 +455,33 @@ class LoadingTest {
           EventRecord.newBuilder().setEvent(event).setPrevious(number - 1).setOffset(number));
     }
     return BackupRecord.newBuilder().setHistory(history).build();
+  }
+
+  @Test
+  void a_restore_goes_on_with_the_history_of_a_shard_that_was_converted_meanwhile()
+      throws IOException {
+    int shard = fresh.shardOf("a|1");
+    fresh.load(shard, Load.newBuilder().setBegin("1-1.0").build());
+    History.Builder first = history("a|1", 1, 2, 1).getHistory().toBuilder();
+    List<PackedEvent> events =
+        first.getEventsList().stream().map(it -> PackedEvent.of("a|1", it)).toList();
+    BackupRecord.Builder inRecord =
+        BackupRecord.newBuilder()
+            .setHistory(
+                first
+                    .clone()
+                    .clearEvents()
+                    .setAddresses(
+                        EventAddress.encode(events.stream().map(PackedEvent::address).toList())));
+    BackupRecord.Builder staged = BackupRecord.newBuilder().setHistory(first.clearHighest());
+
+    Batch.Builder batch = Batch.newBuilder();
+    Stream.of(inRecord.build(), staged.build(), history("a|1", 3, 4, 1))
+        .forEach(it -> batch.addRecords(it.toByteString()));
+    fresh.load(shard, Load.newBuilder().setBatch(batch).build());
+    fresh.load(shard, Load.newBuilder().setOpen(Opening.newBuilder().setPassedOffset(9)).build());
+
+    assertThat(fresh.events("a|1")).extracting(Item::getNumber).containsExactly(1L, 2L, 3L, 4L);
   }
 
   /** The two ids have the same hash code. */
