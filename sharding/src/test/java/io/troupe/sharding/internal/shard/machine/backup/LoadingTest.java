@@ -6,6 +6,7 @@ import static io.troupe.sharding.internal.shard.machine.Commands.remember;
 import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Backups;
@@ -27,6 +28,8 @@ import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus.Stage;
 import io.troupe.sharding.internal.proto.restore.Opening;
+import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
+import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Event;
@@ -121,7 +124,7 @@ class LoadingTest {
     assertThat(restore(BackupChoice.newest()))
         .isInstanceOf(AdminResult.Unknown.class)
         .asString()
-        .contains("the node is dead");
+        .contains(" is dead");
     fresh.failAfterLoads(-1);
   }
 
@@ -279,6 +282,7 @@ class LoadingTest {
 
     assertThat(fresh.restore(source, BackupChoice.newest(), NOW, progress -> {}))
         .isEqualTo(done(last));
+    fresh.useBlocks(false);
     assertThat(new Catalog(target).records(fresh.backUp(target, true, NOW, random), 0))
         .filteredOn(record -> record.getHistory().getPersistenceId().equals("long"))
         .flatMap(record -> record.getHistory().getEventsList())
@@ -345,12 +349,17 @@ class LoadingTest {
     interruptAfter(4);
     BackupRecord other =
         BackupRecord.newBuilder().setRemembered(RememberedEntity.newBuilder().setType("x")).build();
-    fresh.load(
-        1,
-        Load.newBuilder()
-            .setBackup(Manifests.hash(backup))
-            .setBatch(Batch.newBuilder().addRecords(other.toByteString()))
-            .build());
+    ReplicaStatus loaded =
+        ReplicaStatus.newBuilder()
+            .setRecords(1)
+            .setChecksum(LoadChecksum.add(0, other.toByteString()))
+            .setIsConfirmed(true)
+            .build();
+    ReplicaLoad.Builder step = ReplicaLoad.newBuilder().setBackup(Manifests.hash(backup));
+    NodeId only = new NodeId("only");
+    fresh.load(only, 1, step.setBatch(Batch.newBuilder().addRecords(other.toByteString())).build());
+    fresh.load(only, 1, step.setConfirm(loaded).build());
+    fresh.load(1, Load.newBuilder().setBackup(Manifests.hash(backup)).setAdopt(loaded).build());
 
     assertThat(restore(BackupChoice.newest()))
         .asString()

@@ -147,6 +147,7 @@ class SkipsTest {
   @Test
   void each_change_of_a_skip_reaches_the_next_increment() throws IOException {
     BackupTarget target = Targets.open(directory.resolve("backups").toUri());
+    store.useBlocks(false);
     copy(part("a", 0, 3));
     assertThat(backUpAndRestore(target, false).getNeedsLevel8()).isFalse();
 
@@ -154,6 +155,7 @@ class SkipsTest {
     copy(part("b", 0, 0).setSkippedTo(40));
     copy(part("c", 0, 0).setSkippedTo(40));
     assertThat(backUpAndRestore(target, false).getNeedsLevel8()).isTrue();
+    store.useBlocks(true);
 
     copy(part("a", 3, 0).setSkippedTo(8));
     copy(part("b", 0, 0).setSkippedTo(0));
