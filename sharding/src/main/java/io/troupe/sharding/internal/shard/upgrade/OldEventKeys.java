@@ -40,7 +40,7 @@ public final class OldEventKeys {
   /** The letters of the events, and of their indexes by entity type and by tag. */
   private static final char EVENTS = 'e';
 
-  private static final String KINDS = EVENTS + "ot";
+  private static final List<Character> KINDS = List.of(EVENTS, 'o', 't');
 
   private final ShardKeys keys;
   private final StateDatabase database;
@@ -104,9 +104,7 @@ public final class OldEventKeys {
     if (overlay.get(keys.applied()).isEmpty()) {
       return; // it counts as empty, and is deleted
     }
-    for (char kind : KINDS.toCharArray()) {
-      takeAway(kind);
-    }
+    KINDS.forEach(this::takeAway);
     if (overlay
         .get(keys.loadStatus(), LoadStatus.parser())
         .filter(it -> it.getStage() == LoadStatus.Stage.LOADING)

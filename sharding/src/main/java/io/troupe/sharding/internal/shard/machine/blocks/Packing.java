@@ -25,6 +25,8 @@ public final class Packing {
   private Packing() {}
 
   /**
+   * Returns the block of some events.
+   *
    * @param events at least one, in the order of their offsets
    */
   public static EventBlock pack(List<PackedEvent> events) {
@@ -48,6 +50,8 @@ public final class Packing {
   }
 
   /**
+   * Returns the events of a block, in a list that the caller may change.
+   *
    * @throws JournalException.Damaged if the block does not have the events that it was made of
    */
   public static List<PackedEvent> unpack(EventBlock block) {

@@ -83,7 +83,7 @@ public record StreamIndex(BlockKeys keys, Overlay overlay) {
               take.test(EventAddress.decode(ByteString.copyFrom(value)))
                   && ShardKeys.lastLong(key) < beforeNewest);
     }
-    take.test(newest);
+    var _ = take.test(newest);
     return found;
   }
 

@@ -67,6 +67,8 @@ public final class ErasedEventsPurge {
   }
 
   /**
+   * Marks or removes some events.
+   *
    * @param write writes the overlay
    */
   public void step(Runnable write) {
