@@ -53,7 +53,8 @@ class ArchitectureTest {
                             .startsWith("io.troupe.persistence.leveldb.LeveldbJournal")
                         // What the surroundings of a node open for the states of groups.
                         && !used.getName()
-                            .matches("io.troupe.persistence.database.State(Database|Options)")))
+                            .matches(
+                                "io.troupe.persistence.(database.State(Database|Options)|state.StateDirectory)")))
         .check(ACTORS);
   }
 

@@ -125,6 +125,8 @@ class RoundTripPropertyTest {
         return appendEntries();
       } else if (kind == RaftMessage.InstallSnapshot.class) {
         return installSnapshot();
+      } else if (kind == BulkChunk.class) {
+        return bulkChunk();
       }
       return Optional.<Object>ofNullable(ballots().get(kind))
           .orElseGet(() -> ofAnyComponents(kind));
@@ -260,6 +262,19 @@ class RoundTripPropertyTest {
       long length = offset + chunk.size() + counter(0) / 3;
       SnapshotFile file = new SnapshotFile(position(), members(), length, random.nextInt());
       return new RaftMessage.InstallSnapshot(counter(0), file, offset, chunk, counter(0));
+    }
+
+    private BulkChunk bulkChunk() {
+      Bytes chunk = bytes();
+      int offset = random.nextInt(Integer.MAX_VALUE / 2);
+      int total = offset + chunk.size() + random.nextInt(Integer.MAX_VALUE / 3);
+      return new BulkChunk(
+          anyLong(),
+          any(List.of(BulkChunk.Kind.values())),
+          "service-" + random.nextInt(9),
+          total,
+          offset,
+          chunk);
     }
 
     private Frame frame(long term, long first) {
