@@ -256,7 +256,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     while (parts.erasedEvents.hasWork()) { // the receiver may have scrubbed its files already
       parts.erasedEvents.step(this::write);
     }
-    if (link.sendsBlocks() || parts.loading.isLoading()) { // staged events have no form of level 7
+    if (link.sendsBlocks() || parts.staged.hasAny()) { // staged events have no form of level 7
       write();
       return parts.transfer.freeze(ShardStream::new);
     }

@@ -37,6 +37,10 @@ public final class StagedEvents {
     next = 0;
   }
 
+  public boolean hasAny() {
+    return overlay.firstKey(keys.staged(next), keys.allStaged()).isPresent();
+  }
+
   public void add(PackedEvent event) {
     overlay.put(
         keys.staged(event.offset()), event.writeTo(ByteBuffer.allocate(event.size())).array());
