@@ -10,6 +10,10 @@ import io.troupe.sharding.internal.proto.backup.SavedReceipt;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.shard.machine.blocks.EventAddress;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
+import io.troupe.sharding.internal.shard.machine.blocks.Packing;
 import io.troupe.simulator.InvariantViolation;
 import java.io.IOException;
 import java.util.List;
@@ -28,12 +32,33 @@ class BackupContentTest {
           .build();
 
   @ParameterizedTest
-  @EnumSource(names = "BODY_NOT_SET", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(
+      names = {"BODY_NOT_SET", "BLOCK"},
+      mode = EnumSource.Mode.EXCLUDE)
   void every_kind_of_record_is_known(BackupRecord.BodyCase kind) throws IOException {
     BackupRecord record = emptyRecordOfField(kind.getNumber());
 
     assertThat(record.getBodyCase()).isEqualTo(kind);
     assertThatCode(() -> BackupContent.of(List.of(record))).doesNotThrowAnyException();
+  }
+
+  @Test
+  void an_event_in_a_block_needs_its_address() {
+    EventRecord.Builder stored = EventRecord.newBuilder().setOffset(7);
+    stored.getEventBuilder().setSequenceNr(1);
+    PackedEvent event = PackedEvent.of("a", stored.build());
+    BackupRecord.Builder history = BackupRecord.newBuilder();
+    history
+        .getHistoryBuilder()
+        .setPersistenceId("a")
+        .setHighest(1)
+        .setAddresses(EventAddress.encode(List.of(event.address())));
+    BackupRecord.Builder block = BackupRecord.newBuilder();
+    block.getBlockBuilder().setBlock(Packing.pack(List.of(event)));
+
+    assertThat(BackupContent.of(List.of(history.build(), block.build())).events("a")).hasSize(1);
+    assertThatThrownBy(() -> BackupContent.of(List.of(block.build())))
+        .hasMessageContaining("without its address");
   }
 
   @Test
