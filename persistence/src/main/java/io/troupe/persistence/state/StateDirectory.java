@@ -76,8 +76,9 @@ public final class StateDirectory {
     requireFormat(directory.resolve(MARKER));
     settle(directory);
     Ingestion.deleteLeftovers(files);
-    return new RocksdbStateDatabase(
-        Handle.open(files, options, Handle.Mode.WRITE), directory::close);
+    // This loads the native library, which the constants of the database's class need.
+    Handle handle = Handle.open(files, options, Handle.Mode.WRITE);
+    return new RocksdbStateDatabase(handle, directory::close);
   }
 
   /**
