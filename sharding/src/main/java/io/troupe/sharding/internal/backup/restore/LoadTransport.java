@@ -82,11 +82,15 @@ public final class LoadTransport {
         })
         .thenCompose(isDropped ->
             step.hasConfirm() && !isDropped
-                ? CompletableFuture.completedStage(PENDING)
-                : shard
-                    .group()
-                    .readLocal(Query.newBuilder().setReplicaLoad(step).build())
-                    .thenApply(LoadTransport::statusIn));
+                ? take(shard, step.toBuilder().clearConfirm().build()).thenApply(_ -> PENDING)
+                : take(shard, step));
+  }
+
+  private static CompletionStage<ReplicaStatus> take(Shard shard, ReplicaLoad step) {
+    return shard
+        .group()
+        .readLocal(Query.newBuilder().setReplicaLoad(step).build())
+        .thenApply(LoadTransport::statusIn);
   }
 
   private static ReplicaStatus statusIn(Outcome<Reply> outcome) {

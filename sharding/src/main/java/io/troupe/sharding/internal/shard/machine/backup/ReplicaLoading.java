@@ -68,11 +68,23 @@ final class ReplicaLoading {
       } finally {
         overlay.put(keys.replicaStatus(), loaded.build());
       }
+    } else if (!step.hasConfirm()) {
+      flush(write);
     }
     boolean isComplete = loaded.clone().setIsConfirmed(true).build().equals(step.getConfirm());
     boolean isPacking = isComplete && !isMarked && records.packSome();
     boolean isPending = isPacking || (isComplete && !confirm(write));
     return loaded.clone().setIsPending(isPending).setIsPacking(isPacking).build();
+  }
+
+  /** The log drops its beginning only when the state is durable, and the restore waits for that. */
+  private void flush(Runnable write) {
+    write.run();
+    try {
+      database.hurry(database.mark());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns whether the records and their confirmation would survive a crash. */
