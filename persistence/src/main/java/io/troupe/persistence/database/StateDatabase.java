@@ -151,19 +151,6 @@ public interface StateDatabase extends AutoCloseable {
   /** Returns the value of a key, or empty if there is none. */
   Optional<ByteBuffer> get(byte[] key);
 
-  /**
-   * Passes the entries of some keys to the visitor, in the order of the list, until it has enough.
-   * Keys without a value are left out. Sorted keys may cost less than a {@link #get} of each.
-   */
-  default void getAll(List<byte[]> keys, Visitor visitor) {
-    for (byte[] key : keys) {
-      Optional<ByteBuffer> value = get(key);
-      if (value.isPresent() && !visitor.visit(key, value.get())) {
-        return;
-      }
-    }
-  }
-
   /** Passes the entries from a key on to the visitor, until it has enough. */
   void scan(byte[] from, Visitor visitor);
 
@@ -204,6 +191,13 @@ public interface StateDatabase extends AutoCloseable {
   interface Frozen extends AutoCloseable {
     /** Passes the entries from a key on to the visitor, until it has enough. */
     void scan(byte[] from, Visitor visitor);
+
+    /** Returns the value of a key, or empty if there is none. */
+    default Optional<ByteBuffer> get(byte[] key) {
+      List<ByteBuffer> found = new ArrayList<>(1);
+      scan(key, (first, value) -> Arrays.equals(first, key) && !found.add(value));
+      return found.stream().findAny();
+    }
 
     /** See {@link StateDatabase#seekEach}. */
     default void seekEach(byte[] first, Seeker seeker) {

@@ -52,8 +52,8 @@ final class NativeOptions implements AutoCloseable {
   private static final int BLOCK_BYTES = 8 << 10;
   private static final int MIN_TABLE_BYTES = 2 << 20;
 
-  /** Less than a usual value, so that a seek reads only that value. */
-  private static final int EVENT_BLOCK_BYTES = 2 << 10;
+  /** About four values. A scan pays for each block, and a seek for the bytes of one. */
+  private static final int EVENT_BLOCK_BYTES = 16 << 10;
 
   private static final int EVENT_TABLE_BYTES = 16 << 20;
 
@@ -116,6 +116,7 @@ final class NativeOptions implements AutoCloseable {
             .setAvoidFlushDuringShutdown(true)
             .setMaxBgErrorResumeCount(0) // the node opens the database again
             .setAllowFAllocate(false)
+            .setAdviseRandomOnOpen(false) // the kernel then reads ahead of a query
             .setAvoidUnnecessaryBlockingIO(true) // a reader does not delete the tables that it held
             .setBytesPerSync(1 << 20) // the journal's fsyncs must not wait for a whole table
             .setCompactionReadaheadSize(256 << 10)

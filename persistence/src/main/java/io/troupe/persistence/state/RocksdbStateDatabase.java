@@ -32,9 +32,6 @@ final class RocksdbStateDatabase implements StateDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(RocksdbStateDatabase.class);
   private static final ReadOptions NEWEST = new ReadOptions();
 
-  /** As many as RocksDB looks up together. More would only take more memory. */
-  private static final int KEYS_AT_ONCE = 32;
-
   private final Handle handle;
   private final Runnable onClose;
   private final Writes writes;
@@ -59,6 +56,7 @@ final class RocksdbStateDatabase implements StateDatabase {
   @Override
   public void write(Changes changes) {
     writes.write(changes);
+    NativeHeap.notePassed(changes.bytes());
   }
 
   /** An ingested table is durable at once, so all earlier changes are flushed first. */
@@ -132,30 +130,18 @@ final class RocksdbStateDatabase implements StateDatabase {
 
   @Override
   public Optional<ByteBuffer> get(byte[] key) {
-    return handle
-        .call(db -> Optional.ofNullable(db.get(handle.familyOf(key), key)))
-        .map(value -> CheckedValue.openIn(handle.files(), key, value));
+    return get(NEWEST, key);
   }
 
-  @Override
-  public void getAll(List<byte[]> keys, Visitor visitor) {
-    for (int from = 0; from < keys.size(); from += KEYS_AT_ONCE) {
-      List<byte[]> some = keys.subList(from, Math.min(keys.size(), from + KEYS_AT_ONCE));
-      List<byte[]> values =
-          handle.call(
-              db -> db.multiGetAsList(NEWEST, some.stream().map(handle::familyOf).toList(), some));
-      for (int i = 0; i < some.size(); i++) {
-        byte[] key = some.get(i);
-        // Not every release of RocksDB tells a failure from a missing key here.
-        Optional<ByteBuffer> value =
-            values.get(i) == null
-                ? get(key)
-                : Optional.of(CheckedValue.openIn(handle.files(), key, values.get(i)));
-        if (value.isPresent() && !visitor.visit(key, value.get())) {
-          return;
-        }
-      }
-    }
+  private Optional<ByteBuffer> get(ReadOptions reading, byte[] key) {
+    return handle
+        .call(db -> Optional.ofNullable(db.get(handle.familyOf(key), reading, key)))
+        .map(value -> open(key, value));
+  }
+
+  private ByteBuffer open(byte[] key, byte[] stored) {
+    NativeHeap.notePassed(stored.length);
+    return CheckedValue.openIn(handle.files(), key, stored);
   }
 
   @Override
@@ -174,11 +160,11 @@ final class RocksdbStateDatabase implements StateDatabase {
   }
 
   private BiFunction<byte[], byte[], Optional<byte[]>> verifyingSeeks(Seeker seeker) {
-    return (key, value) -> seeker.visit(key, CheckedValue.openIn(handle.files(), key, value));
+    return (key, value) -> seeker.visit(key, open(key, value));
   }
 
   private BiPredicate<byte[], byte[]> verifying(Visitor visitor) {
-    return (key, value) -> visitor.visit(key, CheckedValue.openIn(handle.files(), key, value));
+    return (key, value) -> visitor.visit(key, open(key, value));
   }
 
   @Override
@@ -198,15 +184,26 @@ final class RocksdbStateDatabase implements StateDatabase {
     }
 
     @Override
+    public synchronized Optional<ByteBuffer> get(byte[] key) {
+      requireOpen();
+      return RocksdbStateDatabase.this.get(readingFrom(key), key);
+    }
+
+    @Override
     public synchronized void scan(byte[] from, Visitor visitor) {
       requireOpen();
-      scans.scan(reading, from, verifying(visitor));
+      scans.scan(readingFrom(from), from, verifying(visitor));
     }
 
     @Override
     public synchronized void seekEach(byte[] first, Seeker seeker) {
       requireOpen();
-      scans.seekEach(reading, first, verifyingSeeks(seeker));
+      scans.seekEach(readingFrom(first), first, verifyingSeeks(seeker));
+    }
+
+    /** Events are read once, and must not push what callers need out of the cache. */
+    private ReadOptions readingFrom(byte[] key) {
+      return reading.setFillCache(Family.of(key) == Family.ROWS);
     }
 
     private void requireOpen() {

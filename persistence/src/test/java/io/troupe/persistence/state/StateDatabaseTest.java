@@ -30,7 +30,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -87,25 +86,6 @@ class StateDatabaseTest {
       assertThat(numbers(database)).containsExactly(1L, 3L);
       assertThat(database.get(key(3)).map(ByteBuffer::getLong)).contains(30L);
       assertThat(database.get(key(2))).isEqualTo(Optional.empty());
-    }
-  }
-
-  @Test
-  void many_keys_are_read_together_until_the_visitor_has_enough() throws IOException {
-    try (StateDatabase database = open()) {
-      Changes even = new Changes();
-      LongStream.range(0, 50).forEach(half -> even.put(key(2 * half), bytes(2 * half)));
-      database.write(even.delete(key(4)));
-      List<Long> found = new ArrayList<>();
-
-      database.getAll(
-          LongStream.range(0, 100).mapToObj(this::key).toList(),
-          (key, value) -> {
-            assertThat(key).isEqualTo(key(value.getLong(0)));
-            return found.add(value.getLong(0)) && value.getLong(0) < 80;
-          });
-
-      assertThat(found).hasSize(40).isSorted().startsWith(0L, 2L, 6L).endsWith(80L);
     }
   }
 
@@ -234,6 +214,8 @@ class StateDatabaseTest {
         frozen.scan(key(0), (key, value) -> found.add(ByteBuffer.wrap(key, 1, 8).getLong()));
 
         assertThat(found).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
+        assertThat(frozen.get(key(10))).isPresent();
+        assertThat(frozen.get(key(11))).isEmpty();
       }
       assertThat(numbers(database)).startsWith(11L);
     }

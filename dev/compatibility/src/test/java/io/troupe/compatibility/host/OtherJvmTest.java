@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.persistence.database.DatabaseOptions;
 import io.troupe.persistence.database.FoundDatabase;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.shard.machine.blocks.PackedEvent;
+import io.troupe.sharding.internal.shard.machine.blocks.Packing;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,7 +89,7 @@ class OtherJvmTest {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
-  void a_crash_leaves_no_copy_of_native_leveldb() throws Exception {
+  void a_crash_leaves_no_copy_of_native_leveldb_or_lz4() throws Exception {
     Path temporary = Files.createDirectory(directory.resolve("temporary"));
 
     java(List.of("-Djava.io.tmpdir=" + temporary), "-cp", CLASS_PATH, Crash.class.getName());
@@ -94,13 +97,14 @@ class OtherJvmTest {
     assertThat(temporary).isEmptyDirectory();
   }
 
-  /** Opens a database, and ends its JVM without shutdown hooks. */
+  /** Opens a database, packs an event, and ends its JVM without shutdown hooks. */
   static final class Crash {
     private Crash() {}
 
     public static void main(String[] arguments) throws IOException {
       FoundDatabase.create(Path.of("db").toAbsolutePath(), DatabaseOptions.of(true, 1 << 20))
           .close();
+      var _ = Packing.pack(List.of(PackedEvent.of("a", EventRecord.getDefaultInstance())));
       Runtime.getRuntime().halt(0);
     }
   }

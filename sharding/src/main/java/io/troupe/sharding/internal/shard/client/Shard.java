@@ -301,6 +301,12 @@ public final class Shard {
     return page(query, next -> isHere() ? group.readLocalUnlessBehind(next) : group.read(next));
   }
 
+  /** Returns a reader of pages that reflect every write that was acknowledged before its first. */
+  public Function<Query, CompletionStage<Page>> newReader() {
+    ReadSession session = new ReadSession(group, this::isHere);
+    return query -> page(query, session::read);
+  }
+
   /** Returns the command for one step of the erasure of a persistence id. */
   public Command.Builder erasureOf(String id) {
     return Command.newBuilder()

@@ -4,20 +4,23 @@ import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 
 /**
- * The cursor of a query by offset that ends. Its reads are linearizable, because a replica that has
- * passed an offset may still lack a deletion.
+ * The cursor of a query by offset that ends. Its first read is linearizable, because a replica that
+ * has passed an offset may still lack a deletion.
  */
 final class CurrentCursor implements ShardCursor {
   private final Shard shard;
 
+  private Function<Query, CompletionStage<Page>> reader;
   private long readTo;
   private boolean hasMore = true;
 
   CurrentCursor(Shard shard, long after) {
     this.shard = shard;
+    this.reader = shard.newReader();
     this.readTo = after;
   }
 
@@ -41,6 +44,7 @@ final class CurrentCursor implements ShardCursor {
     return shard
         .pass(offset)
         .thenApply(passed -> {
+          reader = shard.newReader(); // which sees that the offset is passed
           hasMore = true;
           return Done.getInstance();
         });
@@ -48,8 +52,8 @@ final class CurrentCursor implements ShardCursor {
 
   @Override
   public CompletionStage<Page> read(Query next) {
-    return shard
-        .read(next)
+    return reader
+        .apply(next)
         .thenApply(page -> {
           hasMore = !page.getIsEnd();
           readTo = Math.max(readTo, page.getCompleteTo());

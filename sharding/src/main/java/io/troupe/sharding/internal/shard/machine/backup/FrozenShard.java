@@ -199,7 +199,7 @@ final class FrozenShard {
   }
 
   Optional<ByteBuffer> get(byte[] key) {
-    return first(key, key).filter(entry -> Arrays.equals(entry.key(), key)).map(Entry::value);
+    return frozen.get(key);
   }
 
   /** Returns a record to which another one refers. */

@@ -16,8 +16,7 @@ import troupe.shaded.protobuf.UnsafeByteOperations;
 
 /** Turns events into an {@link EventBlock}, and back. Thread-safe. */
 public final class Packing {
-  /** In Java: the native library would leave a temporary file behind at each kill. */
-  private static final LZ4Factory LZ4 = LZ4Factory.safeInstance();
+  private static final LZ4Factory LZ4 = Lz4Library.load();
 
   /** LZ4 cannot shrink bytes by more. */
   private static final int MAX_RATIO = 256;

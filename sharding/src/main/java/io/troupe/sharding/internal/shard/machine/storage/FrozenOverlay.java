@@ -4,6 +4,7 @@ import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.persistence.database.StateDatabase.Visitor;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** An {@link Overlay} at one moment: the frozen database, with the changes that it lacked. */
@@ -20,6 +21,12 @@ final class FrozenOverlay implements Frozen {
     this.written = written;
     this.keys = keys;
     this.values = values;
+  }
+
+  @Override
+  public Optional<ByteBuffer> get(byte[] key) {
+    int found = Arrays.binarySearch(keys, key, Arrays::compareUnsigned);
+    return found < 0 ? written.get(key) : Optional.ofNullable(values[found]).map(ByteBuffer::wrap);
   }
 
   @Override

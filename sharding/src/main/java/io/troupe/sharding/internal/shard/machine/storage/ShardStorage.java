@@ -62,11 +62,6 @@ public final class ShardStorage implements StateDatabase {
   }
 
   @Override
-  public void getAll(List<byte[]> keys, Visitor visitor) {
-    database.getAll(keys, visitor);
-  }
-
-  @Override
   public void scan(byte[] from, Visitor visitor) {
     scan(from, prefixOf(from), visitor);
   }
@@ -94,6 +89,11 @@ public final class ShardStorage implements StateDatabase {
   public Frozen freeze() {
     Frozen all = database.freeze();
     return new Frozen() {
+      @Override
+      public Optional<ByteBuffer> get(byte[] key) {
+        return all.get(key);
+      }
+
       @Override
       public void scan(byte[] from, Visitor visitor) {
         byte[] prefix = prefixOf(from);
