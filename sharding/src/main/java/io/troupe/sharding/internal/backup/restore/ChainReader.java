@@ -26,8 +26,9 @@ import troupe.shaded.protobuf.ByteString;
  * Reads the records of a chain of backups, without those that a later one has erased. Holds a few
  * pieces in memory, and the hashes of the erased ids. Blocks.
  *
- * <p>An interrupted restore goes on by counting records, so their order must depend on nothing but
- * the chain, and on the ids that are left out as erased later.
+ * <p>An interrupted restore goes on by counting records, and compares their checksum. So their
+ * order and their bytes must depend on nothing but the chain, and on the ids that are left out as
+ * erased later.
  */
 public final class ChainReader {
   /**
@@ -229,7 +230,7 @@ public final class ChainReader {
     if (erasedIn.isEmpty() && later.isEmpty()) {
       return Optional.of(block);
     }
-    return Packing.without(
+    return Packing.repeatablyWithout(
         block,
         event -> {
           ByteString hash = IdHashes.of(event.persistenceId());

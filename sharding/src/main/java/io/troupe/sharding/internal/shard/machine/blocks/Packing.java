@@ -29,6 +29,10 @@ public final class Packing {
    * @param events at least one, in the order of their offsets
    */
   public static EventBlock pack(List<PackedEvent> events) {
+    return pack(events, LZ4);
+  }
+
+  private static EventBlock pack(List<PackedEvent> events, LZ4Factory lz4) {
     ByteBuffer clear = ByteBuffer.allocate(events.stream().mapToInt(PackedEvent::size).sum());
     Set<String> types = new LinkedHashSet<>();
     Set<String> tags = new LinkedHashSet<>();
@@ -44,7 +48,7 @@ public final class Packing {
         .addAllTags(tags)
         .setClearBytes(clear.capacity())
         .setChecksum(checksumOf(clear.array()))
-        .setPacked(UnsafeByteOperations.unsafeWrap(LZ4.fastCompressor().compress(clear.array())))
+        .setPacked(UnsafeByteOperations.unsafeWrap(lz4.fastCompressor().compress(clear.array())))
         .build();
   }
 
@@ -82,11 +86,25 @@ public final class Packing {
    * has no other.
    */
   public static Optional<EventBlock> without(EventBlock block, Predicate<PackedEvent> isLeftOut) {
+    return without(block, isLeftOut, LZ4);
+  }
+
+  /**
+   * Returns what {@link #without} returns, with the same bytes on each node. It packs in Java, as
+   * the native library chooses other bytes, and does not load everywhere.
+   */
+  public static Optional<EventBlock> repeatablyWithout(
+      EventBlock block, Predicate<PackedEvent> isLeftOut) {
+    return without(block, isLeftOut, LZ4Factory.safeInstance());
+  }
+
+  private static Optional<EventBlock> without(
+      EventBlock block, Predicate<PackedEvent> isLeftOut, LZ4Factory lz4) {
     List<PackedEvent> events = unpack(block);
     if (!events.removeIf(isLeftOut)) {
       return Optional.of(block);
     }
-    return events.isEmpty() ? Optional.empty() : Optional.of(pack(events));
+    return events.isEmpty() ? Optional.empty() : Optional.of(pack(events, lz4));
   }
 
   private static int checksumOf(byte[] clear) {
