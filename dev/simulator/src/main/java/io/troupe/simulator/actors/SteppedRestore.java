@@ -59,11 +59,11 @@ final class SteppedRestore implements Destination, Replicas {
    * @param loads the restore is given up if it needs more steps of loading than these
    */
   static boolean run(ActorWorld<?> world, NodeProcess at, URI source, int loads) {
-    return run(world, at, source, loads, (_, _) -> {});
+    return run(world, at, source, BackupChoice.newest(), loads, (_, _) -> {});
   }
 
   /**
-   * Does the same.
+   * Does the same for a chosen backup.
    *
    * @param beforeReplicaLoad gets each step for a replica with its shard, and may bring a fault
    */
@@ -71,6 +71,7 @@ final class SteppedRestore implements Destination, Replicas {
       ActorWorld<?> world,
       NodeProcess at,
       URI source,
+      BackupChoice choice,
       int loads,
       BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
     ShardAccess access = StoreNode.get(at.system()).shards();
@@ -84,7 +85,7 @@ final class SteppedRestore implements Destination, Replicas {
               target,
               () -> world.timeOfDayMillis(at.node()),
               new Job(JobKind.RESTORE, "restore", progress -> {}, Runnable::run))
-          .run(BackupChoice.newest(), access.restoreGate().isEnabled());
+          .run(choice, access.restoreGate().isEnabled());
       return true;
     } catch (CancellationException givenUp) {
       return false;

@@ -56,8 +56,7 @@ record ChangedValue(String inClass, String inMethod, String source, char operato
           public MethodVisitor visitMethod(
               int access, String name, String type, String signature, String[] thrown) {
             MethodVisitor same = super.visitMethod(access, name, type, signature, thrown);
-            boolean isMeant = name.equals(inMethod) || name.startsWith("lambda$" + inMethod + "$");
-            return isMeant ? new Changing(same, changed) : same;
+            return MutantLoader.isPartOf(inMethod, name) ? new Changing(same, changed) : same;
           }
         },
         0);

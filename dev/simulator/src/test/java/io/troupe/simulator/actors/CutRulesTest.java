@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.Outcome;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
+import io.troupe.sharding.internal.backup.BackupModule;
+import io.troupe.sharding.internal.backup.cut.Cut;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -12,10 +14,13 @@ import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Request;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,13 +41,15 @@ class CutRulesTest extends StoreSteps {
     /** Other cuts end that hold, and the shard is held again when the release arrives. */
     REPLACED_HOLD,
     /** Nobody releases a hold. All nodes restart, and the hold's request arrives again. */
-    ABANDONED_HOLD
+    ABANDONED_HOLD,
+    /** A cut is not read for longer than replicas keep one by themselves. */
+    SLOW_READER
   }
 
   private static final long OTHER_CUT = 77;
   private static final Duration LONG_WAIT = Duration.ofSeconds(10);
 
-  private boolean losesWrites;
+  private boolean delaysWrites;
   private long changes;
 
   @ParameterizedTest
@@ -62,19 +69,21 @@ class CutRulesTest extends StoreSteps {
             case BROKEN_HOLD -> backUpWithLateHold(() -> world.get(change(0)));
             case REPLACED_HOLD -> backUpWithLateHold(this::writeBetweenOtherCuts);
             case ABANDONED_HOLD -> abandonHold();
+            case SLOW_READER -> readLate();
           }
         });
   }
 
   /**
-   * The leader of shard 0 takes a backup, and its hold for shard 1 is lost for a while. Meanwhile
-   * shard 0 takes a write, and then shard 1 does.
+   * The leader of shard 0 takes a backup, and its hold for shard 1 is delayed. Meanwhile shard 0
+   * takes a write, and then shard 1 does.
    */
   private void backUpWithLateHold(Runnable writeToFirstShard) {
     int taker = leaderOf(0);
     assertThat(leaderOf(1)).isNotEqualTo(taker);
     URI target = world.path("backups").toUri();
-    world.lose(parcel -> losesWrites && parcel.hasWrite());
+    List<Parcel> delayed = new ArrayList<>();
+    world.lose(parcel -> delaysWrites && parcel.hasWrite() && delayed.add(parcel));
     boolean[] hasBegun = {false};
     CompletionStage<AdminResult<Backup>> backup =
         world
@@ -85,7 +94,7 @@ class CutRulesTest extends StoreSteps {
                 progress -> {
                   if (progress.total() == 0 && !hasBegun[0]) {
                     hasBegun[0] = true;
-                    losesWrites = true;
+                    delaysWrites = true;
                   }
                 });
     world.await("shard 0 is not held", () -> atLeader(0).link().cuts().count() > 0);
@@ -94,7 +103,8 @@ class CutRulesTest extends StoreSteps {
     assertThat(atLeader(1).link().cuts().count())
         .as("the holds that have reached shard 1")
         .isZero();
-    losesWrites = false;
+    delaysWrites = false;
+    delayed.forEach(parcel -> parcel.deliverTo(world.system(leaderOf(1))));
 
     BackupContent content = BackupFiles.contentOf(target, Optional.empty(), requireDone(backup));
     require(
@@ -138,6 +148,15 @@ class CutRulesTest extends StoreSteps {
     Reply release =
         world.get(atLeader(0).write(step(CutStep.Kind.RELEASE, OTHER_CUT, Duration.ZERO)));
     require(release.hasRefused(), "I35", "a hold counts although its shard has taken a write");
+  }
+
+  private void readLate() {
+    Cut cut = world.get(BackupModule.backupsOf(world.system(0)).cutsOf(world.shardsAt(0)).take());
+    world.pass(FrozenCuts.MAX_IDLE.plusSeconds(15));
+    require(
+        world.get(cut.records(0).next().handle((_, failure) -> failure == null)),
+        "L2",
+        "the replicas have dropped a cut that is in use");
   }
 
   /** Then only the shard's state has the hold. */

@@ -29,6 +29,11 @@ public final class MutantLoader extends ClassLoader {
     this.bug = bug;
   }
 
+  /** Returns whether a method of a class file is the named one, or a lambda in it. */
+  static boolean isPartOf(String named, String method) {
+    return method.equals(named) || method.startsWith("lambda$" + named + "$");
+  }
+
   /** Returns what {@link MutantRun#violation} finds with the bug. */
   public String violation(String run, long seed) throws ReflectiveOperationException {
     String found =

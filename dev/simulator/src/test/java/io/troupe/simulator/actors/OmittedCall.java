@@ -15,7 +15,8 @@ import org.objectweb.asm.Type;
  * @param inClass simple binary name, e.g. {@code LogActor$Persistent}
  * @param inMethod its name; lambdas in it are meant as well
  * @param call the name of the method that is not called
- * @param instead "true", or a method without parameters of the same object, or nothing
+ * @param instead "true", or a method without parameters of the same object, or {@code @} and a
+ *     method of {@link WrongCalls}, or nothing
  */
 record OmittedCall(String inClass, String inMethod, String call, String instead)
     implements MutantLoader.Bug {
@@ -37,10 +38,6 @@ record OmittedCall(String inClass, String inMethod, String call, String instead)
     return writer.toByteArray();
   }
 
-  private boolean isMeant(String method) {
-    return method.equals(inMethod) || method.startsWith("lambda$" + inMethod + "$");
-  }
-
   private final class Omitting extends ClassVisitor {
     private final AtomicInteger omitted;
 
@@ -53,7 +50,7 @@ record OmittedCall(String inClass, String inMethod, String call, String instead)
     public MethodVisitor visitMethod(
         int access, String name, String descriptor, String signature, String[] exceptions) {
       MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-      if (!isMeant(name)) {
+      if (!MutantLoader.isPartOf(inMethod, name)) {
         return next;
       }
       return new MethodVisitor(Opcodes.ASM9, next) {
@@ -65,6 +62,16 @@ record OmittedCall(String inClass, String inMethod, String call, String instead)
             return;
           }
           omitted.incrementAndGet();
+          if (instead.startsWith("@")) {
+            String withObject = "(L" + owner + ";" + calledType.substring(1);
+            super.visitMethodInsn(
+                Opcodes.INVOKESTATIC,
+                Type.getInternalName(WrongCalls.class),
+                instead.substring(1),
+                withObject,
+                false);
+            return;
+          }
           Type[] arguments = Type.getArgumentTypes(calledType);
           for (int i = arguments.length - 1; i >= 0; i--) {
             super.visitInsn(arguments[i].getSize() == 2 ? Opcodes.POP2 : Opcodes.POP);

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The simulations find the bugs of {@code planted-bugs.txt}: each is an {@link OmittedCall} or a
- * {@link ChangedValue} in Troupe's own classes. The tag {@code ci} has a sample; {@code .ci/full}
- * runs the others.
+ * The simulations find the bugs of {@code planted-bugs.txt}: each is an {@link OmittedCall}, a
+ * {@link ChangedValue} or a {@link WrongValue} in Troupe's own classes. The tag {@code ci} has a
+ * sample; {@code .ci/full} runs the others.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class PlantedBugsTest {
@@ -56,7 +56,7 @@ class PlantedBugsTest {
       throws IOException {
     return rows("/planted-bugs.txt")
         .filter(it -> isOfEvidence(it) && it.length == 6)
-        .filter(it -> it[1].contains(System.getProperty("bug", "")))
+        .filter(PlantedBugsTest::isSelected)
         .map(it -> DynamicTest.dynamicTest(it[1], () -> requireMissedByOthers(it)));
   }
 
@@ -78,8 +78,14 @@ class PlantedBugsTest {
 
   private static Stream<DynamicTest> bugsOf(String script) throws IOException {
     return rows("/planted-bugs.txt")
-        .filter(it -> it[0].equals(script) && it[1].contains(System.getProperty("bug", "")))
+        .filter(it -> it[0].equals(script) && isSelected(it))
         .map(it -> DynamicTest.dynamicTest(it[1], () -> requireFound(it)));
+  }
+
+  /** {@code -Dbug} has a part of the bug or of its run, or several parts with {@code |} between. */
+  private static boolean isSelected(String[] row) {
+    return Stream.of(System.getProperty("bug", "").split("\\|", -1))
+        .anyMatch(part -> row[1].contains(part) || row[2].contains(part));
   }
 
   private static MutantLoader plant(String calls) {
@@ -98,6 +104,9 @@ class PlantedBugsTest {
   }
 
   private static MutantLoader.Bug parse(String text) {
+    if (WrongValue.isMeantBy(text)) {
+      return WrongValue.parse(text);
+    }
     return ChangedValue.isMeantBy(text) ? ChangedValue.parse(text) : OmittedCall.parse(text);
   }
 
@@ -114,7 +123,9 @@ class PlantedBugsTest {
     while (!found.matches(wanted) && seed + 1 < first + Integer.parseInt(row[4])) {
       found = mutant.violation(row[2], ++seed);
     }
-    System.out.printf("%s: searched from seed %d to seed %d%n", row[1], first, seed);
+    System.out.printf(
+        "%s: searched from seed %d to seed %d: %s%n",
+        row[1], first, seed, found.lines().findFirst().orElse("not found"));
 
     assertThat(found).as("what was found without " + row[1]).matches(wanted);
   }

@@ -6,7 +6,16 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.sharding.ReplicatedLease;
+import io.troupe.sharding.internal.backup.BackupModule;
+import io.troupe.sharding.internal.backup.restore.BackupChoice;
+import io.troupe.sharding.internal.backup.restore.Destination;
 import io.troupe.sharding.internal.node.job.Refusal;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.restore.Batch;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
+import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -14,6 +23,7 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
 import java.io.UncheckedIOException;
@@ -21,13 +31,16 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * Brings about what each rule of a restore is there for, with a backup of three shards that goes
@@ -50,7 +63,17 @@ class RestoreRulesTest extends StoreSteps {
     /** After the backup, the old cluster gives out a token while its clocks are an hour ahead. */
     LATER_TOKEN,
     /** Before the backup, it gives out a token while its clocks are ten days ahead. */
-    EARLIER_TOKEN
+    EARLIER_TOKEN,
+    /** It gives out such a token after the backup, and then takes a later backup. */
+    LATER_BACKUP,
+    /** A first call loads a part of a batch, and is given up. All nodes restart. */
+    RESUMED,
+    /** A first call loads a shard with a record that differs from the backup's. */
+    OTHER_RECORD,
+    /** A first call is given up. The restore of another backup comes before the second. */
+    OTHER_BACKUP,
+    /** The replicas have all records long before their states are durable by themselves. */
+    SHORT_LOG
   }
 
   private static final int IDS = 12;
@@ -58,6 +81,9 @@ class RestoreRulesTest extends StoreSteps {
   private static final String LEASE = "lease";
   private static final Surroundings.Volume AMPLE = new Surroundings.Volume(1L << 40, 1L << 40);
   private static final Surroundings.Volume SHORT = new Surroundings.Volume(450 << 20, 1L << 40);
+
+  private BackupChoice chosen;
+  private BackupChoice later;
 
   @ParameterizedTest
   @EnumSource
@@ -90,7 +116,14 @@ class RestoreRulesTest extends StoreSteps {
               restore(this::dropBeginningsOfLogs);
               world.restartAll(Loss.EVERYTHING);
             }
-            case LATER_TOKEN, EARLIER_TOKEN -> restore(() -> {});
+            case LATER_TOKEN, EARLIER_TOKEN, LATER_BACKUP -> restore(() -> {});
+            case RESUMED -> resume();
+            case OTHER_RECORD -> {
+              refuseOtherRecord();
+              return;
+            }
+            case OTHER_BACKUP -> refuseOtherBackup();
+            case SHORT_LOG -> confirmAtOnce();
           }
           requireAllInEachReplica();
           long token = nextToken(Duration.ZERO);
@@ -102,8 +135,22 @@ class RestoreRulesTest extends StoreSteps {
   private long backUpOldCluster(Scenario scenario) {
     IntStream.range(0, IDS).forEach(id -> world.writeEvents(0, "id" + id, "tag", 0, 0, EVENTS));
     nextToken(scenario == Scenario.EARLIER_TOKEN ? Duration.ofDays(10) : Duration.ZERO);
-    requireDone(world.admin(0).backup(target(), true, _ -> {}));
-    return nextToken(scenario == Scenario.LATER_TOKEN ? Duration.ofHours(1) : Duration.ZERO);
+    chosen = backUp();
+    long token =
+        nextToken(
+            switch (scenario) {
+              case LATER_TOKEN -> Duration.ofHours(1);
+              case LATER_BACKUP -> Duration.ofDays(10);
+              default -> Duration.ZERO;
+            });
+    if (scenario == Scenario.LATER_BACKUP || scenario == Scenario.OTHER_BACKUP) {
+      later = backUp();
+    }
+    return token;
+  }
+
+  private BackupChoice backUp() {
+    return BackupChoice.withId(requireDone(world.admin(0).backup(target(), true, _ -> {})).id());
   }
 
   private long nextToken(Duration clocksAhead) {
@@ -139,11 +186,8 @@ class RestoreRulesTest extends StoreSteps {
   private void restore(Runnable whenClosed) {
     boolean[] hasRun = {false};
     boolean isDone =
-        SteppedRestore.run(
-            world,
-            NodeProcess.of(world.all().getFirst()),
-            target(),
-            Integer.MAX_VALUE,
+        restore(
+            chosen,
             (_, _) -> {
               if (!hasRun[0]) {
                 hasRun[0] = true;
@@ -151,6 +195,130 @@ class RestoreRulesTest extends StoreSteps {
               }
             });
     assertThat(isDone).isTrue();
+  }
+
+  private boolean restore(BackupChoice backup, BiConsumer<Integer, ReplicaLoad> beforeStep) {
+    NodeProcess at = NodeProcess.of(world.all().getFirst());
+    return SteppedRestore.run(world, at, target(), backup, Integer.MAX_VALUE, beforeStep);
+  }
+
+  /** Begins a restore, and gives it up before its first batch for shard 0. Returns that step. */
+  private ReplicaLoad interruptRestore() {
+    List<ReplicaLoad> unsent = new ArrayList<>();
+    restore(
+        chosen,
+        (shard, step) -> {
+          if (shard == 0 && step.hasBatch()) {
+            unsent.add(step);
+            throw new CancellationException();
+          }
+        });
+    return unsent.getFirst();
+  }
+
+  private Destination destination() {
+    return BackupModule.destinationOf(world.system(0), world.shards(0));
+  }
+
+  /** Has a replica of shard 0 take a step, as a restore would. */
+  private ReplicaStatus load(int node, ReplicaLoad step) {
+    return world.get(destination().replicas().load(world.nodes().get(node), 0, step));
+  }
+
+  private static ReplicaLoad firstRecords(ReplicaLoad step, int count) {
+    Batch batch = step.getBatch();
+    return step.toBuilder()
+        .setBatch(
+            batch.toBuilder()
+                .clearRecords()
+                .addAllRecords(batch.getRecordsList().subList(0, count)))
+        .build();
+  }
+
+  /** Each replica has another count, so the second call sends two of them records again. */
+  private void resume() {
+    ReplicaLoad unsent = interruptRestore();
+    for (int node : running()) {
+      assertThat(load(node, firstRecords(unsent, node + 1)).getRecords()).isEqualTo(node + 1);
+      load(node, unsent.toBuilder().clearBatch().build()); // as a new pass does, which flushes
+    }
+    world.pass(Duration.ofSeconds(1));
+    world.restartAll(Loss.NOTHING);
+    try {
+      restore(
+          chosen,
+          (shard, step) ->
+              require(
+                  shard != 0 || !step.hasBatch() || step.getBatch().getAfter() > 0,
+                  "I36",
+                  "a restore sends a record again that all replicas have stored"));
+    } catch (UncheckedIOException failure) {
+      throw new InvariantViolation("I36", "a restore does not go on: " + failure.getMessage());
+    }
+  }
+
+  private void refuseOtherRecord() {
+    ReplicaLoad.Builder step = interruptRestore().toBuilder();
+    BackupRecord.Builder record =
+        Overlay.parse(step.getBatch().getRecords(0).asReadOnlyByteBuffer(), BackupRecord.parser())
+            .toBuilder();
+    assertThat(record.hasHistory()).isTrue();
+    record.getHistoryBuilder().setWriter("another writer");
+    step.getBatchBuilder().setRecords(0, record.build().toByteString());
+    ReplicaStatus loaded =
+        running().stream().map(node -> load(node, step.build())).toList().getFirst();
+    ReplicaStatus confirmed = loaded.toBuilder().setIsConfirmed(true).build();
+    running().forEach(node -> load(node, step.setConfirm(confirmed).build()));
+    world.get(
+        destination()
+            .load(0, Load.newBuilder().setBackup(step.getBackup()).setAdopt(confirmed).build()));
+    try {
+      restore(() -> {});
+      throw new InvariantViolation("I36", "a shard opens with a record that its backup lacks");
+    } catch (UncheckedIOException failure) {
+      assertThat(failure).hasMessageContaining("shard 0 has other records than the backup");
+    }
+  }
+
+  /** Two calls at once may both pass the caller's check, so each shard checks too. */
+  private void refuseOtherBackup() {
+    ReplicaLoad unsent = interruptRestore();
+    try {
+      restore(
+          later,
+          (_, _) -> {
+            throw new InvariantViolation("I36", "the restore of another backup is not refused");
+          });
+    } catch (Refusal refusal) {
+      assertThat(refusal).hasMessageContaining("the restore of another backup");
+    }
+    ByteString other = ByteString.copyFromUtf8("another backup");
+    Query foreign = Query.newBuilder().setReplicaLoad(unsent.toBuilder().setBackup(other)).build();
+    world.get(world.shardsAt(0).getFirst().group().readLocal(foreign));
+    require(
+        load(0, unsent.toBuilder().clearBatch().build()).getRecords() == 0,
+        "I36",
+        "a replica loads records of another backup");
+    LoadStatus status =
+        world.get(
+            destination().load(0, Load.newBuilder().setBackup(other).setCancel(true).build()));
+    require(
+        status.getStage() == LoadStatus.Stage.LOADING,
+        "I36",
+        "a shard takes a step of another backup's restore");
+    restore(() -> {});
+  }
+
+  /** A leader that has the first entry would send a new replica its log, without the records. */
+  private void confirmAtOnce() {
+    ReplicaLoad unsent = interruptRestore();
+    ReplicaStatus all = load(0, unsent).toBuilder().setIsConfirmed(true).build();
+    load(0, unsent.toBuilder().setConfirm(all).build());
+    require(
+        world.get(world.shardsAt(0).getFirst().group().dropLogUpTo(1)),
+        "I115",
+        "a replica confirms its records while it has the beginning of its log");
+    restore(() -> {});
   }
 
   private void restoreBesideClient() {

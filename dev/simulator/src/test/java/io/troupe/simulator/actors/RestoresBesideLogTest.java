@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.raft.RaftMessage;
+import io.troupe.sharding.internal.backup.restore.BackupChoice;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -130,9 +131,7 @@ class RestoresBesideLogTest extends StoreSteps {
   @ValueSource(ints = {0, 10})
   void another_node_goes_on_after_all_have_lost_power_and_nothing_is_lost_after_the_end(
       int seconds) {
-    assertThat(
-            SteppedRestore.run(world, process(0), directory.toUri(), HALFWAY, (shard, step) -> {}))
-        .isFalse();
+    assertThat(SteppedRestore.run(world, process(0), directory.toUri(), HALFWAY)).isFalse();
     world.pass(Duration.ofSeconds(seconds));
     world.restartAll(Loss.EVERYTHING);
     restore(1, () -> {});
@@ -209,6 +208,7 @@ class RestoresBesideLogTest extends StoreSteps {
                 world,
                 process(node),
                 directory.toUri(),
+                BackupChoice.newest(),
                 Integer.MAX_VALUE,
                 (shard, step) -> beforeStep.run()))
         .isTrue();
