@@ -8,11 +8,14 @@ import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.raft.RaftMessage;
+import io.troupe.protocols.support.Beat;
 import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
 import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -110,18 +113,35 @@ final class Parcel {
 
   /** Returns this parcel without what it has for one group. */
   Parcel without(GroupId group, ActorSystem<?> sender) {
-    if (!(message instanceof Envelope all)) {
-      return this;
-    }
-    List<Item> kept =
-        all.items().stream().filter(item -> !item.addressee().name().equals(group)).toList();
+    return without(item -> item.addressee().name().equals(group), sender);
+  }
+
+  /** Returns this parcel without the messages that carry entries of a log. */
+  Parcel withoutFrames(ActorSystem<?> sender) {
+    return without(Parcel::hasFrames, sender);
+  }
+
+  private Parcel without(Predicate<Item> isLost, ActorSystem<?> sender) {
+    return message instanceof Envelope all
+        ? with(all, all.items().stream().filter(isLost.negate()).toList(), all.beat(), sender)
+        : this;
+  }
+
+  /** Returns this parcel without the beat by which its node gives support and asks for it. */
+  Parcel withoutBeat(ActorSystem<?> sender) {
+    return message instanceof Envelope all
+        ? with(all, all.items(), Optional.empty(), sender)
+        : this;
+  }
+
+  private Parcel with(Envelope all, List<Item> items, Optional<Beat> beat, ActorSystem<?> sender) {
     Envelope rest =
         new Envelope(
             all.from(),
             all.fromIncarnation(),
             all.to(),
-            kept,
-            all.beat(),
+            items,
+            beat,
             all.level(),
             all.round(),
             all.histories());
@@ -178,12 +198,24 @@ final class Parcel {
                     && request.kind() == ClientRequest.Kind.WRITE);
   }
 
-  /** Returns whether it tells a replica to take the leadership over. */
-  boolean hasTimeoutNow() {
-    return message instanceof Envelope envelope
-        && envelope.items().stream()
-            .anyMatch(item ->
-                item instanceof RaftItem raft && raft.message() instanceof RaftMessage.TimeoutNow);
+  /** Returns whether it carries a message of this kind between replicas. */
+  boolean has(Class<? extends RaftMessage> kind) {
+    return hasItem(item -> item instanceof RaftItem raft && kind.isInstance(raft.message()));
+  }
+
+  /** Returns whether it carries entries of a log. */
+  boolean hasFrames() {
+    return hasItem(Parcel::hasFrames);
+  }
+
+  private static boolean hasFrames(Item item) {
+    return item instanceof RaftItem raft
+        && raft.message() instanceof RaftMessage.AppendEntries append
+        && !append.frames().isEmpty();
+  }
+
+  private boolean hasItem(Predicate<Item> isMeant) {
+    return message instanceof Envelope envelope && envelope.items().stream().anyMatch(isMeant);
   }
 
   /** Returns what sort of message it is. */

@@ -47,9 +47,15 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
     GUEST
   }
 
+  /** Decides what arrives of a parcel. The nodes are numbered from 0. */
+  interface Filter {
+    Optional<Parcel> pass(int from, int to, Parcel parcel);
+  }
+
   private final AppliedOrder order = new AppliedOrder();
   private final List<Further> further;
   private final Runnable test;
+  private Filter filter = (_, _, parcel) -> Optional.of(parcel);
   private long lastCommand;
   private Duration clockError = Duration.ZERO;
 
@@ -121,6 +127,27 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
 
   ActorSystem<?> system(String node) {
     return Objects.requireNonNull(node(node).life()).system();
+  }
+
+  /** Has all parcels pass a filter from now on. */
+  void filter(Filter next) {
+    filter = next;
+  }
+
+  @Override
+  void post(NodeId from, NodeId to, Parcel parcel) {
+    filter
+        .pass(nodes().indexOf(from), nodes().indexOf(to), parcel)
+        .ifPresent(rest -> super.post(from, to, rest));
+  }
+
+  /** Returns a node's parcel with only what concerns the two nodes, and nothing for the group. */
+  Parcel withoutItems(int from, Parcel parcel) {
+    return parcel.without(new GroupId(NAME), system(nodes().get(from).value()));
+  }
+
+  Parcel withoutBeat(int from, Parcel parcel) {
+    return parcel.withoutBeat(system(nodes().get(from).value()));
   }
 
   void kill(String node) {

@@ -11,25 +11,30 @@ import java.util.stream.Collectors;
 
 /** Runs scenarios on the code that this class was loaded with. */
 public final class MutantRun {
-  private static final String CUT = "cut=";
-  private static final String RESTORE = "restore=";
-
   private MutantRun() {}
 
   /**
    * Returns what a run finds, or an empty string.
    *
-   * @param run a simulation, some seeds of one, {@code with=} and ingredients of the store, or
-   *     {@code cut=} or {@code restore=} and a scenario, which needs no seed
+   * @param run a simulation, some seeds of one, {@code with=} and ingredients of the store, or a
+   *     scenario such as {@code cut=BROKEN_HOLD}, which needs no seed
    */
   public static String violation(String run, long seed) {
     try {
-      switch (run) {
-        case String it when it.startsWith(CUT) ->
-            new CutRulesTest().play(CutRulesTest.Scenario.valueOf(it.substring(CUT.length())));
-        case String it when it.startsWith(RESTORE) ->
-            new RestoreRulesTest()
-                .play(RestoreRulesTest.Scenario.valueOf(it.substring(RESTORE.length())));
+      String scenario = run.substring(run.indexOf('=') + 1);
+      switch (run.split("=", -1)[0]) {
+        case "cut" -> new CutRulesTest().play(CutRulesTest.Scenario.valueOf(scenario));
+        case "restore" -> new RestoreRulesTest().play(RestoreRulesTest.Scenario.valueOf(scenario));
+        case "confirmation" ->
+            new ConfirmationRulesTest().play(ConfirmationRulesTest.Scenario.valueOf(scenario));
+        case "leader-lease" ->
+            new LeaderLeaseRulesTest().play(LeaderLeaseRulesTest.Scenario.valueOf(scenario));
+        case "entity" -> new EntityRulesTest().play(EntityRulesTest.Scenario.valueOf(scenario));
+        case "promise" -> new PromiseRulesTest().play(PromiseRulesTest.Scenario.valueOf(scenario));
+        case "replicated-lease" ->
+            new ReplicatedLeaseRulesTest()
+                .play(ReplicatedLeaseRulesTest.Scenario.valueOf(scenario));
+        case "unwritten-changes" -> new UnwrittenChangesTest().play();
         case "deposed-leader" -> BroughtSupportTest.wakeDeposedLeader((int) seed);
         case "raft-members" -> runIf(seed, RaftScenario::moves);
         case "raft-leases" -> runIf(seed, RaftScenario::leases);

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.sharding.ReplicatedDaemonProcess;
 import java.time.Duration;
 import java.util.function.IntConsumer;
@@ -97,7 +98,7 @@ class SlowStopsTest extends StoreSteps {
   @Test
   @Tag("full")
   void a_hand_over_that_fails_is_repeated_with_growing_pauses_and_health_names_it() {
-    world.lose(Parcel::hasTimeoutNow);
+    world.lose(parcel -> parcel.has(RaftMessage.TimeoutNow.class));
     Callers others = restart(node -> {});
     world.pass(ofSeconds(60));
 

@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.simulator.InvariantViolation;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
@@ -32,6 +33,13 @@ abstract class Steps {
 
   /** Runs a test in a new world, whose settings add to the {@link #settingsOfClass}. */
   abstract void run(int nodes, String settings, Runnable test);
+
+  /** Fails as a simulation does, so that {@link PlantedBugsTest} can tell the invariant. */
+  static void require(boolean holds, String invariant, String otherwise) {
+    if (!holds) {
+      throw new InvariantViolation(invariant, otherwise);
+    }
+  }
 
   final String settingsOfClass() {
     return givenByClasses().stream().map(it -> it.settings() + "\n").collect(Collectors.joining());

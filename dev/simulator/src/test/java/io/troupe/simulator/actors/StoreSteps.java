@@ -6,7 +6,6 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.simulator.InvariantViolation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,13 +52,6 @@ abstract class StoreSteps extends Steps {
         new StoreWorld(
             nodes, watchedGroup(), settingsOfClass() + settings, this::entity, trace, steps);
     return world;
-  }
-
-  /** Fails as a simulation does, so that {@link PlantedBugsTest} can tell the invariant. */
-  static void require(boolean holds, String invariant, String otherwise) {
-    if (!holds) {
-      throw new InvariantViolation(invariant, otherwise);
-    }
   }
 
   final <T> T requireDone(CompletionStage<AdminResult<T>> job) {

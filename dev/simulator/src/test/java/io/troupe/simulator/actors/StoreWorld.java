@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
@@ -61,7 +62,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private final Runnable test;
   private final Map<NodeId, Duration> clockErrors = new HashMap<>();
   private final Set<NodeId> isolated = new HashSet<>();
-  private Predicate<Parcel> isLost = parcel -> false;
+  private BiPredicate<NodeId, Parcel> isLost = (_, _) -> false;
   private final Map<NodeId, NarrowLink> narrowLinks = new HashMap<>();
   private final Map<NodeId, Surroundings.Volume> volumes = new HashMap<>();
   private final boolean hasVolumes;
@@ -193,7 +194,12 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
 
   /** Shows each parcel to {@code which} from now on, and loses those that it accepts. */
   void lose(Predicate<Parcel> which) {
-    isLost = which;
+    isLost = (_, parcel) -> which.test(parcel);
+  }
+
+  /** Does the same as {@link #lose} for the parcels to one node, and loses no others. */
+  void loseTo(int node, Predicate<Parcel> which) {
+    isLost = (to, parcel) -> to.equals(nodes().get(node)) && which.test(parcel);
   }
 
   /** Loses all parcels from and to a node from now on. Nobody is told. */
@@ -224,7 +230,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
 
   @Override
   void post(NodeId from, NodeId to, Parcel parcel) {
-    if (!isLost.test(parcel) && !isolated.contains(from) && !isolated.contains(to)) {
+    if (!isLost.test(to, parcel) && !isolated.contains(from) && !isolated.contains(to)) {
       if (narrowLinks.containsKey(to)) {
         narrowLinks.get(to).carry(parcel, () -> super.post(from, to, parcel));
       } else {

@@ -48,7 +48,7 @@ record WrongValue(String inClass, String inMethod, String source, String instead
 
   /** Reads {@code CLASS:METHOD:SOURCE:=INSTEAD}. */
   static WrongValue parse(String text) {
-    String[] parts = text.split(":=?");
+    String[] parts = text.split(":=?", -1);
     return new WrongValue(parts[0], parts[1], parts[2], parts[3]);
   }
 
