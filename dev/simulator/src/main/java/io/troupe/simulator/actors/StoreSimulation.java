@@ -5,6 +5,7 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LogEvent;
+import io.troupe.sharding.internal.backup.restore.BackupChoice;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.simulator.Loss;
@@ -240,6 +241,7 @@ class StoreSimulation extends OutageWorld {
         this,
         at,
         source,
+        BackupChoice.newest(),
         (int) Math.min(Integer.MAX_VALUE, 3L * loads),
         (shard, step) -> {
           evidence.store().loadBesideLog(shard, step);
