@@ -7,9 +7,9 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the free memory of the C library back to the system, while much data passes through
@@ -27,13 +27,14 @@ final class NativeHeap {
   private static final class Trim {
     /** Other C libraries lack the function. */
     @SuppressWarnings("restricted") // as RocksDB's own library is
-    private static final Optional<MethodHandle> FUNCTION =
+    private static final @Nullable MethodHandle FUNCTION =
         Linker.nativeLinker()
             .defaultLookup()
             .find("malloc_trim")
             .map(it ->
                 Linker.nativeLinker()
-                    .downcallHandle(it, FunctionDescriptor.of(JAVA_INT, JAVA_LONG)));
+                    .downcallHandle(it, FunctionDescriptor.of(JAVA_INT, JAVA_LONG)))
+            .orElse(null);
   }
 
   private NativeHeap() {}
@@ -57,8 +58,8 @@ final class NativeHeap {
 
   private static void trim() {
     try {
-      if (Trim.FUNCTION.isPresent()) {
-        var _ = (int) Trim.FUNCTION.get().invokeExact(0L);
+      if (Trim.FUNCTION != null) {
+        var _ = (int) Trim.FUNCTION.invokeExact(0L);
       }
     } catch (Throwable unexpected) {
       throw new IllegalStateException("the C library cannot give its free memory back", unexpected);
