@@ -23,7 +23,7 @@ final class NativeHeap {
 
   private static final AtomicLong passedBytes = new AtomicLong();
 
-  /** Is linked at its first use, which a small store never reaches. */
+  /** Is linked at its first use, so that a start does not wait for that. */
   private static final class Trim {
     /** Other C libraries lack the function. */
     @SuppressWarnings("restricted") // as RocksDB's own library is
