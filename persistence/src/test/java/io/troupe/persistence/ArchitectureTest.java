@@ -91,6 +91,7 @@ class ArchitectureTest {
               "GroupCommit",
               "JournalSettings",
               "NewDirectory",
+              "RangeDeletions",
               "StoreDirectory",
               "WrongDirectory"),
           "store",

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <p>The log has several files, each named by the number of its first entry. When a file is full,
  * the log begins the next one, and writes over one that is not needed any more, if there is any.
  *
- * <p>Threads: one, and another for {@link #deleteFiles}.
+ * <p>Threads: one, and others for {@link #deleteFiles} and {@link #writeToDatabase}.
  */
 final class CommitLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CommitLog.class);
@@ -101,7 +101,12 @@ final class CommitLog implements AutoCloseable {
    * @throws io.troupe.persistence.JournalException.Damaged if entries are neither in LevelDB nor in
    *     the log
    */
-  static CommitLog open(FoundLog found, Database database, Path highWater, JournalSettings settings)
+  static CommitLog open(
+      FoundLog found,
+      Database database,
+      Path highWater,
+      RangeDeletions deletions,
+      JournalSettings settings)
       throws IOException {
     long inTables = database.number(Mover.LAST_ENTRY, 0);
     if (inTables == 0 && found.isComplete()) {
@@ -113,7 +118,7 @@ final class CommitLog implements AutoCloseable {
           fileOf(found.directory(), inTables + 1),
           "is missing, and LevelDB has only the entries up to " + inTables);
     }
-    CommitLog log = new CommitLog(found, database, FilePlace.of(highWater), settings);
+    CommitLog log = new CommitLog(found, database, FilePlace.of(highWater), deletions, settings);
     try {
       log.goOn(found, inTables);
       return log;
@@ -124,7 +129,11 @@ final class CommitLog implements AutoCloseable {
   }
 
   private CommitLog(
-      FoundLog found, Database database, FilePlace highWaterPlace, JournalSettings settings)
+      FoundLog found,
+      Database database,
+      FilePlace highWaterPlace,
+      RangeDeletions deletions,
+      JournalSettings settings)
       throws IOException {
     this.directory = found.directory();
     this.highWaterPlace = highWaterPlace;
@@ -133,7 +142,7 @@ final class CommitLog implements AutoCloseable {
     this.fileBytes = settings.logFileBytes();
     this.fileEntries = settings.inHeap().fileEntries();
     this.recent = database.recent();
-    this.mover = new Mover(database, highWater, needed, settings);
+    this.mover = new Mover(database, highWater, needed, deletions, settings);
     this.lastNumber = found.lastNumber();
     this.first = found.files().lastKey();
     Path file = fileOf(directory, first);
@@ -253,6 +262,11 @@ final class CommitLog implements AutoCloseable {
     }
     recent.add(at, lastNumber + 1, changes);
     lastNumber += entries;
+  }
+
+  /** See {@link Mover#writePaced}. */
+  void writeToDatabase(Puts changes) {
+    mover.writePaced(changes);
   }
 
   private void requireInPlace() throws IOException {

@@ -157,13 +157,6 @@ public final class GroupCommit {
     }
   }
 
-  /** Returns about how much of the queue's bounds the changes take: 1 for all of them. */
-  public double shareOf(Puts puts) {
-    return Math.max(
-        (double) puts.bytes() / settings.inHeap().queuedBytes(),
-        (double) puts.size() / settings.inHeap().queuedEvents());
-  }
-
   /** Returns whether a write has failed: no other one will succeed. */
   public boolean hasFailed() {
     return failure != null;

@@ -47,8 +47,8 @@ public record JournalSettings(
    */
   record InHeap(int queuedBytes, int queuedEvents, int fileEntries) {}
 
-  /** A young entry takes some 120 bytes of heap, and a young deletion twice as much. */
-  private static final int FILE_ENTRIES = Heap.ofJvm().budget(16 << 10);
+  /** A young event takes some 40 bytes of heap. */
+  private static final int FILE_ENTRIES = Heap.ofJvm().budget(64 << 10);
 
   /** The number of full files of the commit log that are kept for reading. */
   static final int YOUNG_FILES = 8;

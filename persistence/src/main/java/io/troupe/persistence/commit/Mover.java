@@ -83,6 +83,7 @@ final class Mover {
   private final RecentEntries recent;
   private final HighWater highWater;
   private final NeededLogs needed;
+  private final RangeDeletions deletions;
   private final boolean fsync;
   private final long logFileBytes;
   private final ArrayDeque<Moved> moved = new ArrayDeque<>();
@@ -97,7 +98,13 @@ final class Mover {
   private volatile boolean closing;
   private volatile boolean reusesFiles = true;
 
-  Mover(Database database, HighWater highWater, NeededLogs needed, JournalSettings settings) {
+  Mover(
+      Database database,
+      HighWater highWater,
+      NeededLogs needed,
+      RangeDeletions deletions,
+      JournalSettings settings) {
+    this.deletions = deletions;
     this.database = database;
     this.recent = database.recent();
     this.highWater = highWater;
@@ -230,7 +237,7 @@ final class Mover {
 
   private void move(LogPart oldest) throws IOException {
     // A power loss may take a deletion from a log that is not synced, and nothing from a table.
-    recent.passOldestOn(!fsync, this::write);
+    oldest.passOn(fsync ? deletions.survivors(database) : LogPart.Filter.ALL, this::write);
     if (closing) {
       return;
     }
@@ -255,12 +262,16 @@ final class Mover {
       LockSupport.parkNanos(ROOM_PAUSE_NANOS);
     }
     if (!closing) {
-      Puts numbers =
-          new Puts().putNumbers(LAST_ENTRY, last).putNumbers(CommitLog.NEWEST_ENTRY, recent.last());
-      database.write(List.of(entries, numbers));
+      writePaced(entries.putNumbers(LAST_ENTRY, last));
       lastWrittenEntry = last;
-      LockSupport.parkNanos(database.writePause().toNanos());
+      deletions.moved(entries);
     }
+  }
+
+  /** Gives LevelDB changes, and pauses if LevelDB is behind. Threads: any. */
+  void writePaced(Puts changes) {
+    database.write(List.of(changes, new Puts().putNumbers(CommitLog.NEWEST_ENTRY, recent.last())));
+    LockSupport.parkNanos(database.writePause().toNanos());
   }
 
   /**

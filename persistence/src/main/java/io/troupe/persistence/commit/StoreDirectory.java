@@ -7,6 +7,7 @@ import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.DurableFile;
+import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.FoundDatabase;
 import io.troupe.persistence.database.JournalDamage;
@@ -77,16 +78,23 @@ public final class StoreDirectory implements AutoCloseable {
    * @throws io.troupe.persistence.JournalException.Damaged if something is missing or altered
    */
   public static StoreDirectory open(JournalSettings settings) throws IOException {
+    return open(settings, RangeDeletions.IGNORED);
+  }
+
+  /** Does the same, and keeps from LevelDB what is deleted while it is in the log. */
+  public static StoreDirectory open(JournalSettings settings, RangeDeletions deletions)
+      throws IOException {
     DataDirectory directory = DataDirectory.openToFill(settings.directory(), OWNER);
     try {
-      return open(settings.fittedTo(DiskSpace.of(directory.path())), directory);
+      return open(settings.fittedTo(DiskSpace.of(directory.path())), deletions, directory);
     } catch (Throwable e) {
       directory.close();
       throw e;
     }
   }
 
-  private static StoreDirectory open(JournalSettings settings, DataDirectory directory)
+  private static StoreDirectory open(
+      JournalSettings settings, RangeDeletions deletions, DataDirectory directory)
       throws IOException {
     if (Files.exists(directory.resolve(UNFINISHED))) {
       throw new DataDirectoryException(
@@ -110,7 +118,7 @@ public final class StoreDirectory implements AutoCloseable {
     log.tidy(cuts);
     Database database = found.open(cuts, settings.databaseOptions());
     try {
-      CommitLog commits = CommitLog.open(log, database, highWater, settings);
+      CommitLog commits = CommitLog.open(log, database, highWater, deletions, settings);
       LOG.info("Opened journal {}", directory.path());
       return new StoreDirectory(settings, directory, database, commits);
     } catch (Throwable e) {
@@ -193,13 +201,29 @@ public final class StoreDirectory implements AutoCloseable {
   }
 
   /**
+   * Gives LevelDB changes that the log does not have. A stop or a crash may undo the newest ones.
+   *
+   * @throws JournalException.Unavailable if the disk lacks room
+   */
+  public void writeToDatabase(Puts changes) {
+    if (!database.hasRoomToMerge()) {
+      throw new JournalException.Unavailable(databasePath() + " has no room on its disk");
+    }
+    log.writeToDatabase(changes);
+  }
+
+  /**
    * Returns when no file holds what was deleted under a prefix before this call.
    *
    * @param commit returns when the changes are durable
+   * @param purge runs when LevelDB has all entries, and deletes there what their ranges cover
    */
-  public synchronized void scrub(byte[] prefix, Consumer<Puts> commit)
+  public synchronized void scrub(byte[] prefix, Consumer<Puts> commit, Runnable purge)
       throws IOException, InterruptedException {
-    log.deleteFiles(() -> commit.accept(new Puts().delete(UNUSED_KEY)));
+    Runnable append = () -> commit.accept(new Puts().delete(UNUSED_KEY));
+    append.run(); // so all that was queued before is in the files that are deleted
+    log.deleteFiles(append);
+    purge.run();
     new Scrub(database, directory.resolve(CUT)).run(List.of(prefix));
   }
 

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,16 +25,7 @@ public final class Cursor {
 
     /** Returns the value of the entry, or null if the entry says that the key is deleted. */
     byte @Nullable [] value();
-
-    /**
-     * Returns the flags of the value, as {@link CheckedValue} has them, or {@link #DELETED}. This
-     * may cost less than the value.
-     */
-    int flags();
   }
-
-  /** Stands for the flags of a value that is deleted. */
-  static final int DELETED = -1;
 
   private final List<Source> newestFirst;
   private final Database database;
@@ -60,7 +50,7 @@ public final class Cursor {
 
   public boolean hasNext() {
     if (peeked == null) {
-      peeked = database.reading(() -> find(Cursor::entry));
+      peeked = database.reading(this::find);
     }
     return peeked != null;
   }
@@ -80,37 +70,19 @@ public final class Cursor {
   }
 
   /**
-   * Returns the next key with the flags of its value, and moves behind it; null if there is none.
-   * Do not mix this with the other ways to move.
-   */
-  Map.@Nullable Entry<byte[], Integer> nextFlagged() {
-    return database.reading(() -> find(Cursor::flagged));
-  }
-
-  private static Map.@Nullable Entry<byte[], byte[]> entry(byte[] key, Source source) {
-    byte[] value = source.value();
-    return value == null ? null : Map.entry(key, value);
-  }
-
-  private static Map.@Nullable Entry<byte[], Integer> flagged(byte[] key, Source source) {
-    int flags = source.flags();
-    return flags == DELETED ? null : Map.entry(key, flags);
-  }
-
-  /**
    * Reads the next entry that is not deleted, and moves behind it; returns null behind the last.
    */
-  private <T> @Nullable T find(BiFunction<byte[], Source, @Nullable T> read) {
+  private Map.@Nullable Entry<byte[], byte[]> find() {
     for (Source next = least(); next != null; next = least()) {
       byte[] key = Objects.requireNonNull(next.key());
-      T found = read.apply(key, next);
+      byte[] value = next.value();
       for (Source source : newestFirst) {
         if (Arrays.equals(source.key(), key)) {
           source.next();
         }
       }
-      if (found != null) {
-        return found;
+      if (value != null) {
+        return Map.entry(key, value);
       }
     }
     return null;
@@ -181,12 +153,6 @@ public final class Cursor {
     public byte @Nullable [] value() {
       Map.Entry<byte[], byte[]> entry = current();
       return entry == null ? null : entry.getValue();
-    }
-
-    @Override
-    public int flags() {
-      byte[] value = value();
-      return value == null ? DELETED : CheckedValue.flags(value);
     }
   }
 }

@@ -97,6 +97,16 @@ public final class Database implements AutoCloseable {
     }
   }
 
+  /** Returns the value of a key if it is among the {@link #recent} entries, or else null. */
+  public byte @Nullable [] getRecent(byte[] key) {
+    return using(_ -> {
+      try (RecentEntries.View now = recent.view()) {
+        Cursor.Source newest = now.find(key);
+        return newest == null ? null : reading(newest::value);
+      }
+    });
+  }
+
   /**
    * Returns one of the numbers under a key, as {@link CheckedValue} has them; 0 if there is no
    * value.
@@ -134,46 +144,14 @@ public final class Database implements AutoCloseable {
     }
   }
 
-  /** Takes the keys of a scan, and the flags of their values. */
-  @FunctionalInterface
-  public interface FlagsVisitor {
-    /** Returns whether to go on with the next key. */
-    boolean visit(byte[] key, int flags);
-  }
-
-  /**
-   * Scans keys that were each written once and in their order, as the events of a stream are.
-   * Recent values are not read. If the first key is recent, so are all that follow it, and LevelDB
-   * is not asked: keys behind the run may be missed then.
-   */
-  public void scanFlagsOfRun(byte[] from, FlagsVisitor visitor) {
-    if (!using(open -> scanFlagsIfRecent(from, visitor))) {
-      iterate(cursor -> {
-        scanFlags(cursor, from, visitor);
+  /** Does the same with the entries that LevelDB has, whatever the log says of their keys. */
+  public void scanStored(byte[] from, Visitor visitor) {
+    using(open -> {
+      try (Leveldb.Entries stored = reading(open::entries)) {
+        scan(new Cursor(List.of(new Cursor.Stored(stored)), this), from, visitor);
         return true;
-      });
-    }
-  }
-
-  /** Returns whether the key is recent; nothing is visited if it is not. */
-  private boolean scanFlagsIfRecent(byte[] from, FlagsVisitor visitor) {
-    try (RecentEntries.View now = recent.view()) {
-      Cursor.Source newest = now.find(from);
-      boolean isRecent = newest != null && newest.flags() != Cursor.DELETED;
-      if (isRecent) {
-        scanFlags(new Cursor(now.sources(), this), from, visitor);
       }
-      return isRecent;
-    }
-  }
-
-  private void scanFlags(Cursor cursor, byte[] from, FlagsVisitor visitor) {
-    cursor.seek(from);
-    Map.Entry<byte[], Integer> next = cursor.nextFlagged();
-    while (next != null && visitor.visit(next.getKey(), next.getValue())) {
-      requireOpen();
-      next = cursor.nextFlagged();
-    }
+    });
   }
 
   /** Runs the body with a cursor, which the body must not keep. */

@@ -4,13 +4,9 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
-import java.util.Iterator;
+import java.util.BitSet;
 import java.util.List;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,39 +19,17 @@ public final class LogPart {
   private static final int DELETED = -1;
   private static final long BYTES_AT_ONCE = 1 << 20;
 
-  /** Orders by keys as unsigned bytes, and the changes of one key from the newest to the oldest. */
-  private static final Comparator<Change> ORDER =
-      (one, other) -> {
-        int keys = Arrays.compareUnsigned(one.key, other.key);
-        return keys == 0 ? Long.compare(other.number, one.number) : keys;
-      };
+  /** Chooses the values that are passed on. */
+  @FunctionalInterface
+  public interface Filter {
+    Filter ALL = (_, _) -> true;
 
-  /** An entry: a key, and where its new value stands in the file, unless the entry deletes it. */
-  static final class Change {
-    final byte[] key;
-    final long number;
-    private final long valueAt;
-    private final int valueBytes;
-    private final byte flags;
-    private final boolean endsRecord;
-
-    Change(byte[] key, long number, long valueAt, int valueBytes, int flags, boolean endsRecord) {
-      this.key = key;
-      this.number = number;
-      this.valueAt = valueAt;
-      this.valueBytes = valueBytes;
-      this.flags = (byte) flags;
-      this.endsRecord = endsRecord;
-    }
-
-    boolean deletes() {
-      return valueBytes == DELETED;
-    }
-
-    /** Returns what is before all changes of a key up to the one with this number. */
-    static Change before(byte[] key, long number) {
-      return new Change(key, number, 0, DELETED, 0, false);
-    }
+    /**
+     * Returns whether the value of a key is needed.
+     *
+     * @param value reads it from the file, unverified
+     */
+    boolean keeps(byte[] key, Supplier<byte[]> value);
   }
 
   /** Takes entries from the log. */
@@ -71,8 +45,14 @@ public final class LogPart {
   private final long first;
   private final Path path;
   private final RandomAccessFile file;
-  private final ConcurrentSkipListSet<Change> sorted = new ConcurrentSkipListSet<>(ORDER);
-  private final List<Change> changes = new ArrayList<>();
+  private final LogIndex index = new LogIndex();
+
+  /** The entries of the index with which a record ends. */
+  private final BitSet recordEnds = new BitSet();
+
+  /** The number in the log of the index's first entry. A start skips what LevelDB has. */
+  private volatile long firstIndexed;
+
   private int users = 1;
 
   private LogPart(long first, Path path, RandomAccessFile file) {
@@ -102,51 +82,39 @@ public final class LogPart {
 
   /** Adds the entries of a record, the first of which has the given number. */
   void add(long recordAt, long firstNumber, List<Puts> record) {
+    firstIndexed = firstNumber - index.size();
     long end = LogFile.BATCH_HEADER_BYTES;
-    long number = firstNumber;
-    for (int i = 0; i < record.size(); i++) {
-      Puts puts = record.get(i);
-      for (int j = 0; j < puts.size(); j++) {
-        end += puts.logBytes(j);
-        int bytes = puts.deletes(j) ? DELETED : puts.valueBytes(j);
-        long at = LogFile.placeOf(recordAt, end - Math.max(0, bytes));
-        boolean endsRecord = i == record.size() - 1 && j == puts.size() - 1;
-        Change change = new Change(puts.key(j), number, at, bytes, puts.flags(j), endsRecord);
-        changes.add(change);
-        sorted.add(change);
-        number++;
+    for (Puts puts : record) {
+      for (int i = 0; i < puts.size(); i++) {
+        end += puts.logBytes(i);
+        long at = LogFile.placeOf(recordAt, end - puts.valueBytes(i));
+        index.add(puts.key(i), Math.toIntExact(at), puts.deletes(i) ? DELETED : puts.valueBytes(i));
       }
     }
+    recordEnds.set(Math.max(0, index.size() - 1));
   }
 
   /**
    * Passes entries on, in the order in which they were added, after verifying their values. The
    * receiver gets whole records, and about a megabyte at once. Nobody may add entries any more.
-   *
-   * @param isNeeded leaves entries out
    */
-  void passOn(Predicate<Change> isNeeded, Receiver receiver) {
-    Entries reader = new Entries(Long.MAX_VALUE);
+  public void passOn(Filter filter, Receiver receiver) {
+    Entries reader = new Entries(LogIndex.NONE);
     Puts some = new Puts();
-    long last = 0;
-    for (Change change : changes) {
-      if (isNeeded.test(change)) {
-        if (change.deletes()) {
-          some.delete(change.key);
-        } else {
-          byte[] value = reader.read(change);
-          CheckedValue.requireSound(change.key, value);
-          some.put(change.key, value);
-        }
+    int size = index.size();
+    for (int entry = 0; entry < size; entry++) {
+      byte[] key = reader.goTo(entry);
+      if (index.valueBytes(entry) == DELETED) {
+        some.delete(key);
+      } else if (filter.keeps(key, reader::read)) {
+        byte[] value = reader.read();
+        CheckedValue.requireSound(key, value);
+        some.put(key, value);
       }
-      last = change.number;
-      if (change.endsRecord && some.bytes() >= BYTES_AT_ONCE) {
-        receiver.accept(some, last);
+      if (entry == size - 1 || (recordEnds.get(entry) && some.bytes() >= BYTES_AT_ONCE)) {
+        receiver.accept(some, firstIndexed + entry);
         some = new Puts();
       }
-    }
-    if (last > 0) {
-      receiver.accept(some, last);
     }
   }
 
@@ -162,8 +130,7 @@ public final class LogPart {
   public synchronized void release() {
     users--;
     if (users == 0) {
-      sorted.clear();
-      changes.clear();
+      index.clear();
       try {
         file.close();
       } catch (IOException e) {
@@ -182,62 +149,58 @@ public final class LogPart {
    * sought.
    */
   Cursor.Source entries(long last) {
-    return new Entries(last);
+    int newest = index.size() - 1; // before firstIndexed is read, which is set before any entry
+    return new Entries(Math.clamp(last - firstIndexed, LogIndex.NONE, newest));
   }
 
   private final class Entries implements Cursor.Source {
-    private final long last;
-    private Iterator<Change> following = List.<Change>of().iterator();
-    private @Nullable Change current;
+    private final int newest;
+    private int current = LogIndex.NONE;
+    private byte @Nullable [] currentKey;
     private byte[] block = {};
     private long blockAt = -1;
     private int reads;
 
-    private Entries(long last) {
-      this.last = last;
+    private Entries(int newest) {
+      this.newest = newest;
     }
 
     @Override
     public void seek(byte[] key) {
-      following = sorted.tailSet(Change.before(key, last)).iterator();
-      current = null;
-      next();
+      goToFound(index.atOrAfter(key, newest));
     }
 
     @Override
     public void next() {
-      byte[] passed = current == null ? null : current.key;
-      Change found = null;
-      while (found == null && following.hasNext()) {
-        Change change = following.next();
-        if (change.number <= last && !Arrays.equals(change.key, passed)) {
-          found = change;
-        }
+      if (currentKey != null) {
+        goToFound(index.after(currentKey, newest));
       }
-      current = found;
+    }
+
+    private void goToFound(int entry) {
+      currentKey = entry == LogIndex.NONE ? null : goTo(entry);
+    }
+
+    /** Goes to an entry, and returns its key. */
+    private byte[] goTo(int entry) {
+      current = entry;
+      return index.key(entry);
     }
 
     @Override
     public byte @Nullable [] key() {
-      return current == null ? null : current.key;
+      return currentKey;
     }
 
     @Override
     public byte @Nullable [] value() {
-      Change change = current;
-      return change == null || change.deletes() ? null : read(change);
+      return currentKey == null || index.valueBytes(current) == DELETED ? null : read();
     }
 
-    @Override
-    public int flags() {
-      Change change = current;
-      return change == null || change.deletes() ? Cursor.DELETED : change.flags;
-    }
-
-    /** Reads a value, and skips the headers of fragments that are in it. */
-    private byte[] read(Change change) {
-      byte[] value = new byte[change.valueBytes];
-      long place = change.valueAt;
+    /** Reads the value, and skips the headers of fragments that are in it. */
+    private byte[] read() {
+      byte[] value = new byte[index.valueBytes(current)];
+      long place = index.valueAt(current);
       int done = 0;
       while (done < value.length) {
         int inBlock = (int) (place % LogFile.BLOCK_BYTES);

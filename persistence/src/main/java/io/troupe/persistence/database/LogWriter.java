@@ -24,7 +24,7 @@ public final class LogWriter implements AutoCloseable {
   private final ByteBuffer buffer =
       ByteBuffer.allocateDirect(BUFFER_BLOCKS * LogFile.BLOCK_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   private final CRC32C crc = new CRC32C();
-  private final byte[] varint = new byte[Varints.BYTES_MOST];
+  private final ByteBuffer varint = ByteBuffer.allocate(Varints.BYTES_MOST);
 
   /** The place in the file where the buffer begins. */
   private long flushed;
@@ -78,9 +78,8 @@ public final class LogWriter implements AutoCloseable {
 
   /** Writes the length of some bytes, which are in two arrays, as a varint, then the bytes. */
   void writeSized(byte[] begin, byte[] rest) throws IOException {
-    ByteBuffer length = ByteBuffer.wrap(varint);
-    Varints.put(length, begin.length + rest.length);
-    write(varint, length.position());
+    Varints.put(varint.clear(), begin.length + rest.length);
+    write(varint.array(), varint.position());
     write(begin);
     write(rest);
   }

@@ -4,8 +4,9 @@ import io.troupe.persistence.Varints;
 import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** Changes that become durable together or not at all. */
 public final class Puts {
@@ -15,18 +16,16 @@ public final class Puts {
   private static final byte[] DELETE = new byte[0];
   private static final byte[] NOTHING = new byte[0];
 
-  /** Most writes have one event. */
-  private static final int USUAL_ENTRIES = 2;
+  /** The arrays of a change: the key, and its value in two parts. The second is often empty. */
+  private static final int PARTS = 3;
 
   private static final byte[] DELETE_TAG = {0};
   private static final byte[] PUT_TAG = {1};
 
-  private final List<byte[]> keys = new ArrayList<>(USUAL_ENTRIES);
-  private final List<byte[]> values = new ArrayList<>(USUAL_ENTRIES);
+  /** Most writes have one event. */
+  private byte[][] parts = new byte[PARTS][];
 
-  /** The second part of each value; empty unless it is in two arrays. */
-  private final List<byte[]> rests = new ArrayList<>(USUAL_ENTRIES);
-
+  private int size;
   private long bytes;
   private long logBytes;
 
@@ -36,10 +35,13 @@ public final class Puts {
 
   /** Puts a value that is in two arrays. */
   public Puts put(byte[] key, byte[] begin, byte[] rest) {
-    keys.add(key);
-    values.add(begin);
-    rests.add(rest);
-    int last = keys.size() - 1;
+    int last = size++;
+    if (size * PARTS > parts.length) {
+      parts = Arrays.copyOf(parts, 2 * parts.length);
+    }
+    parts[last * PARTS] = key;
+    parts[last * PARTS + 1] = begin;
+    parts[last * PARTS + 2] = rest;
     bytes += key.length + valueBytes(last) + ENTRY_BYTES;
     logBytes += logBytes(last);
     return this;
@@ -64,7 +66,7 @@ public final class Puts {
   }
 
   public int size() {
-    return keys.size();
+    return size;
   }
 
   public long bytes() {
@@ -79,47 +81,59 @@ public final class Puts {
   /** Returns how many bytes of them are the change at an index. */
   long logBytes(int index) {
     return 1L
-        + sizedBytes(keys.get(index).length)
+        + sizedBytes(key(index).length)
         + (deletes(index) ? 0 : sizedBytes(valueBytes(index)));
   }
 
   byte[] key(int index) {
-    return keys.get(index);
+    return parts[index * PARTS];
+  }
+
+  private byte[] begin(int index) {
+    return parts[index * PARTS + 1];
+  }
+
+  private byte[] rest(int index) {
+    return parts[index * PARTS + 2];
   }
 
   /** Returns the size of a key's new value; 0 if the change deletes it. */
   int valueBytes(int index) {
-    return values.get(index).length + rests.get(index).length;
-  }
-
-  /** Returns the flags of a key's new value, as {@link CheckedValue} has them. */
-  int flags(int index) {
-    return CheckedValue.flags(values.get(index));
+    return begin(index).length + rest(index).length;
   }
 
   @SuppressWarnings("ReferenceEquality") // an empty value is no deletion
   boolean deletes(int index) {
-    return values.get(index) == DELETE;
+    return begin(index) == DELETE;
+  }
+
+  /** Passes the new values of some keys to the consumer, each with its key. */
+  public void forEachValue(Predicate<byte[]> keys, BiConsumer<byte[], byte[]> consumer) {
+    for (int i = 0; i < size; i++) {
+      if (!deletes(i) && keys.test(key(i))) {
+        consumer.accept(key(i), CheckedValue.join(begin(i), rest(i)));
+      }
+    }
   }
 
   void addTo(Leveldb.Batch batch) {
-    for (int i = 0; i < keys.size(); i++) {
+    for (int i = 0; i < size; i++) {
       if (deletes(i)) {
-        batch.delete(keys.get(i));
+        batch.delete(key(i));
       } else {
-        batch.put(keys.get(i), CheckedValue.join(values.get(i), rests.get(i)));
+        batch.put(key(i), CheckedValue.join(begin(i), rest(i)));
       }
     }
   }
 
   /** Writes the changes as LevelDB has them in its log. */
   public void writeTo(LogWriter log) throws IOException {
-    for (int i = 0; i < keys.size(); i++) {
+    for (int i = 0; i < size; i++) {
       boolean deletes = deletes(i);
       log.write(deletes ? DELETE_TAG : PUT_TAG);
-      log.writeSized(keys.get(i), NOTHING);
+      log.writeSized(key(i), NOTHING);
       if (!deletes) {
-        log.writeSized(values.get(i), rests.get(i));
+        log.writeSized(begin(i), rest(i));
       }
     }
   }

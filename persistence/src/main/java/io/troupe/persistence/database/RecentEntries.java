@@ -1,23 +1,17 @@
 package io.troupe.persistence.database;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The newest entries of a journal, which only its log has. They go to LevelDB when the file of the
- * log that they are in is old. What is deleted before that never does.
+ * log that they are in is old.
  *
  * <p>Threads: any may read. One adds entries, and one takes the oldest away.
  */
 public final class RecentEntries {
-  /** The numbers of the entries that delete something, by its key. */
-  private final Map<ByteBuffer, Long> deletions = new ConcurrentHashMap<>();
-
   private List<LogPart> newestFirst = List.of();
   private long last;
 
@@ -40,12 +34,7 @@ public final class RecentEntries {
     newest().add(recordAt, first, record);
     long number = first;
     for (Puts puts : record) {
-      for (int i = 0; i < puts.size(); i++) {
-        if (puts.deletes(i)) {
-          deletions.put(ByteBuffer.wrap(puts.key(i)), number);
-        }
-        number++;
-      }
+      number += puts.size();
     }
     synchronized (this) {
       last = number - 1;
@@ -78,27 +67,6 @@ public final class RecentEntries {
     oldest.release();
   }
 
-  /**
-   * Passes on what LevelDB needs of the oldest file, which must be full.
-   *
-   * @param all whether it needs values, too, that were deleted since
-   */
-  public void passOldestOn(boolean all, LogPart.Receiver receiver) {
-    oldest().passOn(change -> isNeeded(change) || all, receiver);
-  }
-
-  private boolean isNeeded(LogPart.Change change) {
-    if (deletions.isEmpty()) {
-      return true;
-    }
-    ByteBuffer key = ByteBuffer.wrap(change.key);
-    if (change.deletes()) {
-      deletions.remove(key, change.number);
-      return true;
-    }
-    return deletions.getOrDefault(key, 0L) < change.number;
-  }
-
   /** The entries of one moment. Its files stay open until it is closed. */
   record View(List<LogPart> newestFirst, long last) implements AutoCloseable {
     /** Returns the entries of each file, those of the newest first. */
@@ -110,7 +78,8 @@ public final class RecentEntries {
 
     /** Returns a source that stands at the newest entry of a key, or null if there is none. */
     Cursor.@Nullable Source find(byte[] key) {
-      for (Cursor.Source source : sources()) {
+      for (LogPart part : newestFirst) {
+        Cursor.Source source = part.entries(last);
         source.seek(key);
         if (Arrays.equals(source.key(), key)) {
           return source;

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -72,6 +73,31 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     /** Ends this use of the journal. Call it once. */
     @Override
     void close();
+  }
+
+  /** The open journal of a node's logs, which read single events back. */
+  @InternalApi
+  public static final class OpenedForLogs implements AutoCloseable {
+    private final ReferenceCounts.Lease<JournalSettings, EventStore> lease;
+
+    private OpenedForLogs(ReferenceCounts.Lease<JournalSettings, EventStore> lease) {
+      this.lease = lease;
+    }
+
+    /** Returns an event that this serializer has written; see {@link EventStore#read}. */
+    public Optional<Object> read(
+        String persistenceId, long sequenceNr, BiFunction<byte[], String, Object> serializer) {
+      return lease
+          .present()
+          .flatMap(it -> it.read(persistenceId, sequenceNr))
+          .map(it -> serializer.apply(it.event().bytes(), it.event().manifest()));
+    }
+
+    /** Ends this use of the journal. Call it once. */
+    @Override
+    public void close() {
+      lease.release();
+    }
   }
 
   public LeveldbJournal(Config config, String path) {
@@ -128,11 +154,11 @@ public final class LeveldbJournal extends AsyncWriteJournal {
    * @param wakes runs what wakes the journal's thread, at once or when more writes have gathered
    */
   @InternalApi
-  public static Opened open(Config config, String path, LongConsumer onSync, Executor wakes)
+  public static OpenedForLogs open(Config config, String path, LongConsumer onSync, Executor wakes)
       throws IOException {
     JournalSettings settings = settingsAt(config, path);
-    return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync, wakes))
-        ::release;
+    return new OpenedForLogs(
+        OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync, wakes)));
   }
 
   /**

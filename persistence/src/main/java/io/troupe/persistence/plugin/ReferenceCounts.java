@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.annotation.InternalApi;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -100,6 +101,11 @@ public final class ReferenceCounts<S, V extends ReferenceCounts.Shared> {
     public V value() {
       V present = value;
       return present != null && !present.hasFailed() ? present : owner.reopened(this);
+    }
+
+    /** Returns the shared value as it is, which may have failed or be closed. Never waits. */
+    public Optional<V> present() {
+      return Optional.ofNullable(value);
     }
 
     private V reopen() {

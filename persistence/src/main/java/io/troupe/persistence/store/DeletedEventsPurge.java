@@ -2,198 +2,186 @@ package io.troupe.persistence.store;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.commit.BackgroundThread;
-import io.troupe.persistence.commit.GroupCommit;
+import io.troupe.persistence.commit.RangeDeletions;
+import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.Database;
+import io.troupe.persistence.database.LogPart;
 import io.troupe.persistence.database.Puts;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import scala.concurrent.Await;
-import scala.concurrent.duration.Duration;
 
 /**
- * Frees the space of deleted events in the background. What a stop interrupts goes on at the next
- * start.
+ * Frees the space of deleted events. A deletion is one entry of the commit log, {@link
+ * Keys#deleted}, however many events it covers.
  *
- * <p>It must keep up with many busy streams, or LevelDB gets their events before they are purged.
- * So it does not wait for each commit, but only when it has taken a small share of the queue.
+ * <p>Events that are deleted while they are in the log are left out when their file is moved. Those
+ * that LevelDB has got before are removed from it in the background, once LevelDB has the deletion,
+ * too. The log knows nothing of that work. LevelDB notes how far it is, under {@link Keys#purged},
+ * so what a stop or a crash has undone is done again after the next start.
  */
-final class DeletedEventsPurge {
+final class DeletedEventsPurge implements RangeDeletions {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedEventsPurge.class);
-  private static final int CHUNK_KEYS = 256;
-  private static final double MAX_SHARE_OF_QUEUE = 0.02;
+  private static final int CHUNK_KEYS = 1_024;
 
-  private final Database database;
-  private final GroupCommit commits;
   private final BackgroundThread thread = new BackgroundThread("troupe-journal-purge");
 
-  /** The number up to which each stream is to be purged. A round is due while there is any. */
-  private final Map<Long, Long> waiting = new LinkedHashMap<>();
+  /** The number up to which each stream is to be purged. A stream stays until that is done. */
+  private final Map<Long, Long> waiting = new ConcurrentHashMap<>();
 
-  private double shareOfQueue;
+  /** Whether a round is queued. It is set until the start, which queues the first round. */
+  private final AtomicBoolean isDue = new AtomicBoolean(true);
+
+  private volatile @Nullable StoreDirectory directory;
   private volatile boolean closed;
+  private boolean hasResumed;
 
-  DeletedEventsPurge(Database database, GroupCommit commits) {
-    this.database = database;
-    this.commits = commits;
+  /** Starts to work on the directory that was opened with this purge. */
+  void start(StoreDirectory opened) {
+    directory = opened;
+    thread.execute(this::runRound);
   }
 
-  /** Resumes what an earlier stop has interrupted, then serves {@link #submit}. */
-  void start() {
-    thread.execute(this::resume);
+  @Override
+  public LogPart.Filter survivors(Database database) {
+    Map<Long, Long> deletedTo = new HashMap<>();
+    return (key, value) -> {
+      boolean isEvent = Keys.isEvent(key);
+      if (!isEvent && !Keys.isTagged(key)) {
+        return true;
+      }
+      byte[] tag = isEvent ? null : value.get();
+      long stream = isEvent ? Keys.streamOf(key) : CheckedValue.number(key, tag, 0);
+      long sequenceNr = isEvent ? Keys.sequenceNrOf(key) : CheckedValue.number(key, tag, 1);
+      return sequenceNr > deletedTo.computeIfAbsent(stream, it -> deletedInLog(database, it));
+    };
   }
 
-  /** Purges a stream up to and including a sequence number. */
-  void submit(long stream, long deletedTo) {
-    synchronized (waiting) {
-      boolean isDue = !waiting.isEmpty();
-      waiting.merge(stream, deletedTo, Math::max);
-      if (isDue) {
-        return;
+  /** A deletion follows its events, so LevelDB has none that covers an event of the log. */
+  private static long deletedInLog(Database database, long stream) {
+    byte[] key = Keys.deleted(stream);
+    return CheckedValue.number(key, database.getRecent(key), 0);
+  }
+
+  @Override
+  public void moved(Puts entries) {
+    entries.forEachValue(Keys::isDeleted, this::submit);
+    if (!waiting.isEmpty() && !isDue.getAndSet(true)) {
+      try {
+        thread.execute(this::runRound);
+      } catch (RejectedExecutionException e) {
+        LOG.debug("Deleted events are purged after the next start");
       }
     }
-    try {
-      thread.execute(this::purgeWaiting);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("The events of stream {} are purged after the next start", stream);
-    }
   }
 
-  /** Returns when all that was submitted before is purged, and that is durable. */
+  private void submit(byte[] key, byte[] deletion) {
+    waiting.merge(Keys.streamOf(key), CheckedValue.number(key, deletion, 0), Math::max);
+  }
+
+  /** Returns when LevelDB has no event that one of its deletions covers, or throws. */
   void await() {
-    thread.await(() -> {}); // resuming submits more
-    thread.await(this::awaitCommits);
+    thread.await(this::purgeWaiting);
   }
 
-  /** Leaves what is not queued to the next start, and waits for the thread. */
+  /** Leaves the rest to the next start, and waits for the thread. */
   void close() {
     closed = true;
     thread.close();
   }
 
-  private void resume() {
-    unlessStopped(() ->
-        database.scan(
-            Keys.firstDeleted(),
-            (key, value) -> {
-              if (closed || !Keys.isDeleted(key)) {
-                return false;
-              }
-              long deletedTo = CheckedValue.number(key, value, 0);
-              if (purgedTo(Keys.streamOf(key)) < deletedTo) {
-                submit(Keys.streamOf(key), deletedTo);
-              }
-              return true;
-            }));
+  private void runRound() {
+    isDue.set(false);
+    try {
+      purgeWaiting();
+    } catch (JournalException.Unavailable e) {
+      LOG.debug("The purge of deleted events pauses, because the journal is unavailable", e);
+    } catch (RuntimeException e) {
+      LOG.error("Could not free the disk space of deleted events", e);
+    }
   }
 
-  /** Purges all streams that wait now. */
+  /** A damaged stream does not keep the others from being purged. */
   private void purgeWaiting() {
-    Map<Long, Long> round;
-    synchronized (waiting) {
-      round = new LinkedHashMap<>(waiting);
-      waiting.clear();
+    StoreDirectory files = Objects.requireNonNull(directory);
+    if (!hasResumed) {
+      resume(files.database());
+      hasResumed = true;
     }
-    unlessStopped(() -> {
-      awaitCommits(); // what is deleted, and how far the last round came, may not be readable
-      round.forEach((stream, deletedTo) -> unlessStopped(() -> purge(stream, deletedTo)));
-    });
-  }
-
-  /** Commits are durable in their order, so the last one says that all are. */
-  private void purge(long stream, long deletedTo) {
-    long next = purgedTo(stream) + 1;
-    while (!closed && next <= deletedTo) {
-      Chunk chunk = chunk(stream, next, deletedTo);
-      next = isFull(chunk.deletes()) ? chunk.next() : deletedTo + 1;
-      if (next > deletedTo) {
-        chunk.deletes().putNumbers(Keys.purged(stream), deletedTo);
+    JournalException.Damaged damage = null;
+    for (Map.Entry<Long, Long> next : Map.copyOf(waiting).entrySet()) {
+      try {
+        purge(files, next.getKey(), next.getValue());
+        waiting.remove(next.getKey(), next.getValue());
+      } catch (JournalException.Damaged e) {
+        damage = e;
       }
-      commit(chunk.deletes());
+    }
+    if (damage != null) {
+      throw damage;
     }
   }
 
-  private long purgedTo(long stream) {
+  private void resume(Database database) {
+    database.scanStored(
+        Keys.firstDeleted(),
+        (key, value) -> {
+          requireOpen();
+          if (!Keys.isDeleted(key)) {
+            return false;
+          }
+          if (purgedTo(database, Keys.streamOf(key)) < CheckedValue.number(key, value, 0)) {
+            submit(key, value);
+          }
+          return true;
+        });
+  }
+
+  private void purge(StoreDirectory files, long stream, long deletedTo) {
+    for (long done = purgedTo(files.database(), stream); done < deletedTo; ) {
+      requireOpen();
+      Puts deletes = new Puts();
+      done = addChunk(files.database(), stream, done + 1, deletedTo, deletes);
+      files.writeToDatabase(deletes.putNumbers(Keys.purged(stream), done));
+    }
+  }
+
+  private static long purgedTo(Database database, long stream) {
     return database.number(Keys.purged(stream), 0);
   }
 
-  /**
-   * Some of the events to delete.
-   *
-   * @param next sequence number of the event behind them
-   */
-  private record Chunk(Puts deletes, long next) {}
-
-  private Chunk chunk(long stream, long from, long deletedTo) {
-    Puts deletes = new Puts();
-    long[] next = {from};
-    database.scanFlagsOfRun(
+  /** Adds the deletions of some events and of their tags, and returns up to where they reach. */
+  private static long addChunk(Database database, long stream, long from, long to, Puts deletes) {
+    long[] last = {to};
+    database.scanStored(
         Keys.event(stream, from),
-        (key, flags) -> {
-          if (!Keys.isEventOf(stream, key) || Keys.sequenceNrOf(key) > deletedTo) {
+        (key, value) -> {
+          if (!Keys.isEventOf(stream, key) || Keys.sequenceNrOf(key) > to) {
             return false;
           }
-          next[0] = Keys.sequenceNrOf(key) + 1;
           deletes.delete(key);
-          if (EventRecord.isTagged(flags)) {
-            deleteTags(key, deletes);
+          if (EventRecord.isTagged(CheckedValue.flags(value))) {
+            EventRecord event = EventRecord.decode(key, value);
+            event.tags().forEach(tag -> deletes.delete(Keys.tagged(tag, event.offset())));
           }
-          return !isFull(deletes) && next[0] <= deletedTo;
+          if (deletes.size() >= CHUNK_KEYS) {
+            last[0] = Keys.sequenceNrOf(key);
+          }
+          return Keys.sequenceNrOf(key) < last[0];
         });
-    return new Chunk(deletes, next[0]);
+    return last[0];
   }
 
-  /** Returns whether a chunk ends here. It must fit into the queue, however short that is. */
-  private boolean isFull(Puts deletes) {
-    return deletes.size() >= CHUNK_KEYS || commits.shareOf(deletes) >= MAX_SHARE_OF_QUEUE;
-  }
-
-  private void deleteTags(byte[] key, Puts deletes) {
-    byte[] value =
-        Objects.requireNonNull(database.get(key), "an event vanished before it was purged");
-    EventRecord event = EventRecord.decode(key, value);
-    event.tags().forEach(tag -> deletes.delete(Keys.tagged(tag, event.offset())));
-  }
-
-  private void commit(Puts puts) {
-    while (!closed) {
-      try {
-        commits.append(puts);
-        shareOfQueue += commits.shareOf(puts);
-        if (shareOfQueue >= MAX_SHARE_OF_QUEUE) {
-          awaitCommits();
-        }
-        return;
-      } catch (JournalException.Overloaded e) {
-        awaitCommits();
-      }
-    }
-  }
-
-  private void awaitCommits() {
-    shareOfQueue = 0;
-    try {
-      Await.result(commits.pending(), Duration.Inf());
-    } catch (InterruptedException | TimeoutException e) {
-      throw new IllegalStateException("the thread that purges deleted events was interrupted", e);
-    }
-  }
-
-  private void unlessStopped(Runnable work) {
+  private void requireOpen() {
     if (closed) {
-      return;
-    }
-    try {
-      work.run();
-    } catch (JournalException.Unavailable e) {
-      LOG.debug("The purge of deleted events stops, because the journal is unavailable", e);
-    } catch (RuntimeException e) {
-      LOG.error("Could not free the disk space of deleted events", e);
+      throw new JournalException.Unavailable("the journal is being closed");
     }
   }
 }

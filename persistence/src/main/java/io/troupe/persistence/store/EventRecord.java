@@ -8,7 +8,6 @@ import io.troupe.persistence.plugin.Serialized;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -56,17 +55,20 @@ public record EventRecord(
 
   /** Returns all but the event's bytes, which may be many and are not copied. */
   private ByteBuffer header() {
-    Optional<UUID> writer = binary(writerUuid);
+    boolean isUuid = isUuid(writerUuid);
     int flags =
-        (writer.isPresent() ? 0 : TEXT_WRITER)
+        (isUuid ? 0 : TEXT_WRITER)
             | (tags.isEmpty() ? 0 : TAGS)
             | (metadata.isNone() ? 0 : METADATA);
     ByteBuffer out = CheckedValue.head(flags, headerBytesAtMost());
     out.putLong(timestamp);
     Varints.put(out, sequenceNr - previousNr);
-    writer.ifPresentOrElse(
-        uuid -> out.putLong(uuid.getMostSignificantBits()).putLong(uuid.getLeastSignificantBits()),
-        () -> RecordFields.putText(out, writerUuid));
+    if (isUuid) {
+      UUID uuid = UUID.fromString(writerUuid);
+      out.putLong(uuid.getMostSignificantBits()).putLong(uuid.getLeastSignificantBits());
+    } else {
+      RecordFields.putText(out, writerUuid);
+    }
     RecordFields.putText(out, eventManifest);
     if (!tags.isEmpty()) {
       Varints.put(out, tags.size());
@@ -118,16 +120,15 @@ public record EventRecord(
     return bytes + RecordFields.serializerBytes(event) + 3 * Varints.BYTES_MOST;
   }
 
-  private static Optional<UUID> binary(String writer) {
-    if (writer.length() != 36) {
-      return Optional.empty();
+  /** Returns whether {@link UUID#toString} makes this text, so that 16 bytes can stand for it. */
+  private static boolean isUuid(String writer) {
+    boolean fits = writer.length() == 36;
+    for (int i = 0; fits && i < 36; i++) {
+      char next = writer.charAt(i);
+      boolean isDigit = (next >= '0' && next <= '9') || (next >= 'a' && next <= 'f');
+      fits = (i == 8 || i == 13 || i == 18 || i == 23) ? next == '-' : isDigit;
     }
-    try {
-      UUID uuid = UUID.fromString(writer);
-      return uuid.toString().equals(writer) ? Optional.of(uuid) : Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
+    return fits;
   }
 
   private static String uuid(ByteBuffer in) {

@@ -12,6 +12,7 @@ import io.troupe.persistence.upgrade.JournalFromFormat3;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -42,11 +43,11 @@ public final class EventStore implements ReferenceCounts.Shared {
   private final QueryPages pages;
   private final StateStore states;
 
-  private EventStore(StoreDirectory directory) {
+  private EventStore(StoreDirectory directory, DeletedEventsPurge purge) {
     this.directory = directory;
     this.database = directory.database();
     this.commits = directory.newGroupCommit();
-    this.purge = new DeletedEventsPurge(database, commits);
+    this.purge = purge;
     this.table = new StreamTable(database);
     this.appender = new Appender(database, commits, signals);
     this.pages = new QueryPages(directory.databasePath(), database, this::stream);
@@ -67,13 +68,14 @@ public final class EventStore implements ReferenceCounts.Shared {
   public static EventStore open(JournalSettings settings, LongConsumer onSync, Executor wakes)
       throws IOException {
     JournalFromFormat3.run(settings);
-    StoreDirectory directory = StoreDirectory.open(settings);
+    DeletedEventsPurge purge = new DeletedEventsPurge();
+    StoreDirectory directory = StoreDirectory.open(settings, purge);
     try {
-      EventStore store = new EventStore(directory);
+      EventStore store = new EventStore(directory, purge);
       store.commits.onSync(onSync);
       store.commits.wakeBy(wakes);
       store.commits.start();
-      store.purge.start();
+      purge.start(directory);
       return store;
     } catch (Throwable e) {
       directory.close();
@@ -144,7 +146,7 @@ public final class EventStore implements ReferenceCounts.Shared {
 
   /**
    * Deletes events up to and including a sequence number. No reader sees them any more when this
-   * returns. Their space is freed in the background.
+   * returns. Their space is freed when the deletion leaves the commit log.
    *
    * @return completes when the deletion is durable
    */
@@ -159,7 +161,7 @@ public final class EventStore implements ReferenceCounts.Shared {
       Future<Boolean> durable =
           commits.append(new Puts().putNumbers(key, deletedTo, stream.highestNr()));
       stream.deleteTo(deletedTo);
-      purge.submit(stream.number(), deletedTo);
+
       return durable;
     }
   }
@@ -194,14 +196,26 @@ public final class EventStore implements ReferenceCounts.Shared {
             executor);
   }
 
+  /**
+   * Returns one event whose write was acknowledged. Waits for the disk.
+   *
+   * @return empty if there is none with this number, or it was deleted
+   * @throws JournalException.Damaged if it was altered
+   */
+  public Optional<EventRecord> read(String persistenceId, long sequenceNr) {
+    EventStream stream = stream(persistenceId);
+    byte[] key = Keys.event(stream.number(), sequenceNr);
+    byte[] value = sequenceNr > stream.deletedTo() ? database.get(key) : null;
+    return Optional.ofNullable(value).map(it -> EventRecord.decode(key, it));
+  }
+
   /** Completes when no file holds an event that was deleted before this call. */
   public CompletionStage<Void> scrub() {
-    return Scrub.inBackground(() -> {
-      purge.await();
-      directory.scrub(
-          Keys.events(),
-          puts -> FutureConverters.asJava(commits.append(puts)).toCompletableFuture().join());
-    });
+    return Scrub.inBackground(() ->
+        directory.scrub(
+            Keys.events(),
+            puts -> FutureConverters.asJava(commits.append(puts)).toCompletableFuture().join(),
+            purge::await));
   }
 
   @Override

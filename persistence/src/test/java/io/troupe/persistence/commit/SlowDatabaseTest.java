@@ -59,7 +59,8 @@ class SlowDatabaseTest {
     long longestNanos = 0;
     try (Database database =
             new Database(files, () -> delayed(JavaLeveldb.open(files, buffer, true)));
-        CommitLog log = CommitLog.open(found, database, highWater, settings)) {
+        CommitLog log =
+            CommitLog.open(found, database, highWater, RangeDeletions.IGNORED, settings)) {
       delay = forWrite;
       try {
         for (int number = 0; number < batches; number++) {

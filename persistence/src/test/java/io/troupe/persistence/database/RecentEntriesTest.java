@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -69,7 +70,7 @@ class RecentEntriesTest {
     return new byte[] {3, (byte) (number >> 8), (byte) number};
   }
 
-  private TreeMap<String, Integer> scanned() {
+  private Map<String, Integer> scanned() {
     TreeMap<String, Integer> found = new TreeMap<>();
     database.scan(
         new byte[] {0},
@@ -153,22 +154,40 @@ class RecentEntriesTest {
   }
 
   @Test
-  void leveldb_gets_no_value_that_was_deleted_before_its_file_was_old() throws IOException {
-    append(new Puts().put(key(1), sealed(1)).put(key(2), sealed(2)));
+  void leveldb_gets_the_deletions_and_the_values_that_the_filter_keeps_in_their_order()
+      throws IOException {
+    append(new Puts().put(key(2), sealed(2)).put(key(1), sealed(1)));
     append(new Puts().delete(key(1)));
-    append(new Puts().put(key(1), sealed(1)));
-
+    append(new Puts().put(key(0), sealed(0)).put(key(1), sealed(1)));
     List<String> left = new ArrayList<>();
-    recent.passOldestOn(
-        false,
-        (puts, last) -> {
-          for (int i = 0; i < puts.size(); i++) {
-            left.add((puts.deletes(i) ? "delete " : "put ") + puts.key(i)[2]);
-          }
-          left.add("up to " + last);
-        });
 
-    assertThat(left).containsExactly("put 2", "delete 1", "put 1", "up to 4");
+    recent
+        .oldest()
+        .passOn(
+            (key, value) -> CheckedValue.number(key, value.get(), 0) != 1,
+            (puts, last) -> {
+              for (int i = 0; i < puts.size(); i++) {
+                left.add((puts.deletes(i) ? "delete " : "put ") + puts.key(i)[2]);
+              }
+              left.add("up to " + last);
+            });
+
+    assertThat(left).containsExactly("put 2", "delete 1", "put 0", "up to 5");
+  }
+
+  /** A tree that is not balanced would be too deep for the stack. */
+  @Test
+  void a_file_takes_many_keys_in_ascending_order_and_many_values_of_one_key() throws IOException {
+    Puts puts = new Puts();
+    for (int i = 1; i < 60_000; i++) {
+      puts.putNumbers(key(i), i).putNumbers(key(0), i);
+    }
+
+    append(puts);
+
+    assertThat(database.number(key(0), 0)).isEqualTo(59_999);
+    assertThat(database.number(key(31_000), 0)).isEqualTo(31_000);
+    assertThat(scanned()).hasSize(60_000);
   }
 
   private static byte[] sealed(int number) {

@@ -61,7 +61,8 @@ class ScrubTest {
           commit.accept(erasure);
 
           CompletableFuture<Void> scrub =
-              Scrub.inBackground(() -> files.scrub(bytes("b"), commit)).toCompletableFuture();
+              Scrub.inBackground(() -> files.scrub(bytes("b"), commit, () -> {}))
+                  .toCompletableFuture();
           for (int i = 0; i < 200 && !scrub.isDone(); i++) {
             commit.accept(new Puts().putText(bytes("b" + written++), "v".repeat(2_000)));
           }

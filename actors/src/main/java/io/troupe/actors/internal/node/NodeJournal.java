@@ -14,6 +14,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.leveldb.LeveldbJournal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
@@ -31,7 +32,7 @@ final class NodeJournal implements AutoCloseable {
 
   private final TroupeSettings settings;
   private final DataDirectory directory;
-  private LeveldbJournal.@Nullable Opened embedded;
+  private LeveldbJournal.@Nullable OpenedForLogs embedded;
   private boolean checked;
   private volatile LongConsumer onSync = nanos -> {};
 
@@ -61,7 +62,11 @@ final class NodeJournal implements AutoCloseable {
       open(config);
       checked = true;
     }
-    return new JournalPlugin(OWN_JOURNAL, config);
+    // The reader knows no event adapters, which may store a log's events in another form.
+    String bindings = OWN_JOURNAL + ".event-adapter-bindings";
+    boolean isAdapted = config.hasPath(bindings) && !config.getObject(bindings).isEmpty();
+    return new JournalPlugin(
+        OWN_JOURNAL, config, Optional.ofNullable(isAdapted ? null : embedded).map(it -> it::read));
   }
 
   /** Checks the settings of the embedded journal; its directory is the node's to choose. */

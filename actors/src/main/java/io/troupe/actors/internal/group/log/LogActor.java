@@ -11,9 +11,12 @@ import io.troupe.protocols.raft.LogEvent.LogCompacted;
 import io.troupe.protocols.raft.LogEvent.SnapshotInstalled;
 import io.troupe.protocols.raft.LogEvent.SuffixTruncated;
 import io.troupe.protocols.raft.PersistentState;
+import io.troupe.protocols.raft.RaftLog;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Receive;
@@ -22,13 +25,15 @@ import org.apache.pekko.persistence.RecoveryCompleted;
 /**
  * The durable log of a group: an event-sourced actor whose events are {@link LogEvent}s.
  *
- * <p>After a compaction it deletes the events before the first frame that is kept.
+ * <p>After a compaction it deletes the events before the first frame that is kept. That waits for
+ * {@link LogCommand.Release}, because a machine that is behind may still read those frames back.
  */
 final class LogActor {
   private final String persistenceId;
   private final JournalPlugin plugin;
   private final JournalQueue queue;
-  private final LogFiles files;
+  private final Optional<StoredFrames> stored;
+  private final Consumer<RaftLog> onRecoveredCompaction;
   private final LogWithoutMembers upgrade;
   private final AtomicLong deletedUpTo;
   private final ActorRef<ReplicaCommand> replica;
@@ -36,15 +41,17 @@ final class LogActor {
   private LogActor(
       String persistenceId,
       JournalPlugin plugin,
-      JournalQueue queue,
-      LogFiles files,
+      LogBudget budget,
+      Consumer<RaftLog> onRecoveredCompaction,
       LogWithoutMembers upgrade,
       AtomicLong deletedUpTo,
       ActorRef<ReplicaCommand> replica) {
     this.persistenceId = persistenceId;
     this.plugin = plugin;
-    this.queue = queue;
-    this.files = files;
+    this.queue = budget.journalQueue();
+    this.stored =
+        plugin.reader().map(it -> new StoredFrames(persistenceId, it, budget.recentFrames()));
+    this.onRecoveredCompaction = onRecoveredCompaction;
     this.upgrade = upgrade;
     this.deletedUpTo = deletedUpTo;
     this.replica = replica;
@@ -53,19 +60,21 @@ final class LogActor {
   /**
    * Returns what makes the log.
    *
-   * @param files take what the memory has no room for while the log is read
+   * @param onRecoveredCompaction gets the log after each compaction that is read back
    * @param upgrade reads the events, of whichever release they are
    * @param deletedUpTo is set to an index up to which the journal has deleted the entries
    */
   static Props props(
       String persistenceId,
       JournalPlugin plugin,
-      JournalQueue queue,
-      LogFiles files,
+      LogBudget budget,
+      Consumer<RaftLog> onRecoveredCompaction,
       LogWithoutMembers upgrade,
       AtomicLong deletedUpTo,
       ActorRef<ReplicaCommand> replica) {
-    LogActor log = new LogActor(persistenceId, plugin, queue, files, upgrade, deletedUpTo, replica);
+    LogActor log =
+        new LogActor(
+            persistenceId, plugin, budget, onRecoveredCompaction, upgrade, deletedUpTo, replica);
     return Props.create(Persistent.class, () -> log.new Persistent())
         .withDispatcher(TroupeDispatcher.ID);
   }
@@ -79,8 +88,11 @@ final class LogActor {
     /** The writes that wait for the journal; the replica bounds them. The first is in the queue. */
     private final ArrayDeque<LogCommand.Append> held = new ArrayDeque<>();
 
+    /** The durable compactions that the machine has not passed yet. Each waits in its mailbox. */
+    private final ArrayDeque<Freed> unreleased = new ArrayDeque<>();
+
     private PersistentState recovering = new PersistentState();
-    private Freed freed = new Freed(0, 0);
+    private Freed freed = new Freed(0, 0, 0);
 
     @Override
     public String persistenceId() {
@@ -100,7 +112,9 @@ final class LogActor {
               event -> {
                 upgrade.apply(event, recovering);
                 place(event, lastSequenceNr());
-                files.recovered(event, recovering.log());
+                if (event instanceof LogCompacted) {
+                  onRecoveredCompaction.accept(recovering.log());
+                }
               })
           .match(
               RecoveryCompleted.class,
@@ -118,6 +132,7 @@ final class LogActor {
           append(held.remove());
           appendHeld();
         }
+        case LogCommand.Release release -> release(release.index());
         case LogCommand.DeleteFreed _ -> deleteEventsBefore(freed.first);
         default -> {
           held.add((LogCommand.Append) message);
@@ -158,26 +173,39 @@ final class LogActor {
     /** Keeps count of where the frames lie in the journal, to know what a compaction frees. */
     private void place(LogEvent event, long sequenceNr) {
       switch (event) {
-        case FrameAppended appended -> frames.add(appended.frame().lastIndex(), sequenceNr);
+        case FrameAppended appended -> {
+          frames.add(appended.frame().lastIndex(), sequenceNr);
+          if (stored.isPresent()) {
+            stored.get().add(appended.frame(), sequenceNr);
+          }
+        }
         case SuffixTruncated truncated -> frames.removeFrom(truncated.fromIndex());
         case LogCompacted compacted -> {
           long removedTo = frames.removeUpTo(compacted.start().index());
           frames.shareUpTo(compacted.snapshot().index());
-          free(removedTo, frames.oldestOr(sequenceNr));
+          free(new Freed(compacted.start().index(), removedTo, frames.oldestOr(sequenceNr)));
         }
         case SnapshotInstalled installed -> {
           frames.clear();
-          free(installed.snapshot().index(), sequenceNr);
+          long start = installed.snapshot().index();
+          free(new Freed(start, start, sequenceNr));
         }
         case LogEvent.Started _, LogEvent.TermStarted _, LogEvent.VoteCast _ -> {}
       }
     }
 
-    /** Deletes the events before {@code first}, which have the entries up to {@code index}. */
-    private void free(long index, long first) {
-      freed = new Freed(index, first);
+    private void free(Freed next) {
       if (recoveryFinished()) {
-        deleteEventsBefore(first);
+        unreleased.add(next);
+      } else {
+        freed = next;
+      }
+    }
+
+    private void release(long index) {
+      while (!unreleased.isEmpty() && unreleased.element().start <= index) {
+        freed = unreleased.remove();
+        deleteEventsBefore(freed.first);
       }
     }
 
@@ -206,6 +234,11 @@ final class LogActor {
   /** The journal has room for the first write that waits. */
   private record Turn() {}
 
-  /** The arguments of the last deletion. */
-  private record Freed(long index, long first) {}
+  /**
+   * The events before {@code first}, which a compaction frees. They have the entries up to {@code
+   * index}.
+   *
+   * @param start the index behind which the log begins now
+   */
+  private record Freed(long start, long index, long first) {}
 }

@@ -17,8 +17,9 @@ import java.util.function.LongConsumer;
  *   <li>Length. When the logs exceed it, the longest is told to shorten itself. So one busy group
  *       may have all of it, many get equal shares, and a group that has come to rest gives its
  *       share back.
- *   <li>Memory. Each log gets an equal share, and moves older commands to files. Otherwise hundreds
- *       of groups would fill a small heap with what a lagging follower might need.
+ *   <li>Memory. Only the commands of the {@link RecentFrames} are in the heap. Otherwise hundreds
+ *       of groups would fill a small heap with what a lagging follower might need. Commands that
+ *       the journal cannot give back stay in the heap, and count as length.
  *   <li>Writes that are not durable yet. The logs take turns in a {@link JournalQueue}.
  * </ul>
  */
@@ -30,8 +31,8 @@ public final class LogBudget {
   private static final double KEPT_ON_DISK = 0.8;
 
   /**
-   * The most heap that a frame takes beyond its commands, also when these have moved to a file.
-   * With compressed references, it takes about 120 bytes.
+   * The most heap that a frame takes beyond its commands, also when these have left it. With
+   * compressed references, it takes about 120 bytes.
    */
   static final int FRAME_BYTES = 200;
 
@@ -43,19 +44,15 @@ public final class LogBudget {
           Comparator.<Share>comparingLong(share -> share.counted)
               .thenComparingLong(share -> share.number));
 
-  /** The commands of all logs take at most the heap divided by this. */
-  private static final int SHARE_OF_COMMANDS = 16;
+  /** The usual room for the {@link RecentFrames}. */
+  private static final long RECENT_BYTES = 8 << 20;
 
-  /** The usual memory for a log's frames that are on their way, however many logs there are. */
-  private static final long MIN_MEMORY_BYTES = 256 << 10;
-
-  /** So many frames may wait for a machine, however many logs there are. */
+  /** So many frames without their commands may wait for a machine, however many logs there are. */
   private static final int MIN_FRAMES_TO_APPLY = 1024;
 
   private final long budgetBytes;
   private final long minBytes;
-  private final long memoryBytes;
-  private final long minMemoryBytes;
+  private final RecentFrames recentFrames;
   private final JournalQueue journalQueue;
   private final AtomicInteger openLogs = new AtomicInteger();
   private final Set<Runnable> roomWatchers = new LinkedHashSet<>();
@@ -74,9 +71,12 @@ public final class LogBudget {
   public LogBudget(long budgetBytes, Heap heap, long journalBytes, int journalEvents) {
     this.budgetBytes = budgetBytes;
     this.minBytes = budgetBytes / MIN_FRACTION;
-    this.memoryBytes = heap.bytes() / SHARE_OF_COMMANDS;
-    this.minMemoryBytes = heap.budget(MIN_MEMORY_BYTES);
+    this.recentFrames = new RecentFrames(heap.budget(RECENT_BYTES));
     this.journalQueue = new JournalQueue(journalBytes, journalEvents);
+  }
+
+  RecentFrames recentFrames() {
+    return recentFrames;
   }
 
   JournalQueue journalQueue() {
@@ -88,11 +88,12 @@ public final class LogBudget {
    *
    * @param isOnDisk whether the state is on disk. Then only the heap of the frames counts: such a
    *     state may have any size, and a follower that misses the log needs all of it
+   * @param keepsCommands whether the commands of its frames stay in the heap
    * @param shorten is told how many bytes the log may keep; on any thread, and must not wait
    */
-  synchronized Share join(boolean isOnDisk, LongConsumer shorten) {
+  synchronized Share join(boolean isOnDisk, boolean keepsCommands, LongConsumer shorten) {
     openLogs.incrementAndGet();
-    return new Share(shares++, isOnDisk, shorten);
+    return new Share(shares++, isOnDisk, keepsCommands, shorten);
   }
 
   /** See {@link io.troupe.actors.spi.ReplicaHost#setLogRoom}. */
@@ -117,25 +118,18 @@ public final class LogBudget {
     };
   }
 
-  /** Returns how many frames of each log may wait for its machine now. */
-  int framesToApplyPerLog() {
-    long share = budgetBytes / FRAME_BYTES / Math.max(1, openLogs.get());
-    return (int) Math.min(Integer.MAX_VALUE, Math.max(MIN_FRAMES_TO_APPLY, share));
-  }
-
-  /** Returns how many bytes of commands each log may have in memory now. */
-  long memoryBytesPerLog() {
-    return Math.max(minMemoryBytes, memoryBytes / Math.max(1, openLogs.get()));
-  }
-
   /** One log's share of the budget. Its methods belong to its replica. */
   final class Share {
     private final long number;
     private final boolean isOnDisk;
+    private final boolean keepsCommands;
     private final LongConsumer shorten;
     private boolean hasLeft;
     private long logBytes;
     private long snapshotBytes;
+
+    /** The heap that a frame of this log takes, in the mean. */
+    private long frameBytes = FRAME_BYTES;
 
     /** The cost of the log when it was last counted, in bytes. */
     private long cost;
@@ -146,7 +140,8 @@ public final class LogBudget {
      */
     private long counted;
 
-    private Share(long number, boolean isOnDisk, LongConsumer shorten) {
+    private Share(long number, boolean isOnDisk, boolean keepsCommands, LongConsumer shorten) {
+      this.keepsCommands = keepsCommands;
       this.number = number;
       this.isOnDisk = isOnDisk;
       this.shorten = shorten;
@@ -160,10 +155,19 @@ public final class LogBudget {
       snapshotBytes = bytes;
     }
 
+    /** Returns how many frames of this log may wait for its machine now. */
+    int framesToApply() {
+      long share = budgetBytes / Math.max(1, openLogs.get());
+      long bytes = Math.max(MIN_FRAMES_TO_APPLY * FRAME_BYTES, share);
+      return Math.clamp(bytes / frameBytes, 1, Integer.MAX_VALUE);
+    }
+
     /** Takes note of the log's size. */
     void update(long bytes, int frames) {
-      long heap = (long) frames * FRAME_BYTES;
-      long now = isOnDisk ? heap : Math.max(0, heap + bytes - snapshotBytes);
+      long objects = (long) frames * FRAME_BYTES;
+      long commands = keepsCommands ? bytes : 0;
+      frameBytes = FRAME_BYTES + commands / Math.max(1, frames);
+      long now = isOnDisk ? objects + commands : Math.max(0, objects + bytes - snapshotBytes);
       if (now >= cost && now - cost <= minBytes / 8) {
         return; // most writes take no lock
       }

@@ -3,6 +3,7 @@ package io.troupe.actors.internal.group.log;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.raft.LogEvent;
 import java.util.List;
+import org.apache.pekko.actor.DeadLetterSuppression;
 
 /**
  * The commands that the durable log of a group takes: the seam behind which another store can take
@@ -16,6 +17,9 @@ sealed interface LogCommand {
    * is answered; the replica bounds how much.
    */
   record Append(long write, List<LogEvent> events) implements LogCommand {}
+
+  /** Nobody reads the frames up to {@code index} any more, which a compaction has dropped. */
+  record Release(long index) implements LogCommand, DeadLetterSuppression {}
 
   /** Deletes what the last compaction has freed, which may have been in an earlier life. */
   record DeleteFreed() implements LogCommand {}

@@ -6,11 +6,11 @@ import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaStorage;
 import io.troupe.actors.internal.upgrade.LogWithoutMembers;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftLog;
 import io.troupe.protocols.raft.RaftMessage;
+import io.troupe.protocols.raft.RaftMessage.AppendEntries;
 import io.troupe.protocols.raft.RaftReplica;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +33,9 @@ public final class ReplicaLog {
   private final LogBudget budget;
   private final LogBudget.Share share;
   private final Runnable endWatch;
-  private final LogFiles files;
+  private final LogArchive archive;
+  private final Executor io;
+  private final boolean keepsCommands;
   private final AtomicLong deletedUpTo = new AtomicLong();
   private final boolean isOnDisk;
   private long writesIssued;
@@ -53,14 +55,16 @@ public final class ReplicaLog {
     this.context = context;
     this.budget = budget;
     this.isOnDisk = isOnDisk;
-    Executor io = replica.getSystem().dispatchers().lookup(TroupeDispatcher.IO);
-    this.files = new LogFiles(context, directory, budget, io);
+    this.keepsCommands = storage.journal().reader().isEmpty();
+    this.io = replica.getSystem().dispatchers().lookup(TroupeDispatcher.IO);
+    this.archive = new LogArchive(context.group(), directory);
+    long retainedBytes = context.settings().raft().retainedBytes();
     Props props =
         LogActor.props(
             storage.persistenceId(),
             storage.journal(),
-            budget.journalQueue(),
-            files,
+            budget,
+            log -> log.archiveAllBut(retainedBytes, archive.writingOn(Runnable::run)),
             new LogWithoutMembers(context.group(), context.self(), firstVoters, directory),
             deletedUpTo,
             self);
@@ -69,6 +73,7 @@ public final class ReplicaLog {
     this.share =
         budget.join(
             isOnDisk,
+            keepsCommands,
             kept -> self.tell(new ReplicaCommand.Happened(new RaftInput.ShortenLog(kept))));
     this.endWatch =
         isOnDisk ? budget.watchRoom(() -> self.tell(new LogReply.RoomChanged())) : () -> {};
@@ -98,14 +103,7 @@ public final class ReplicaLog {
    */
   public void append(Output.Persist write, RaftLog log) {
     writesIssued = write.write();
-    long appendedBytes = 0;
-    for (LogEvent event : write.events()) {
-      if (event instanceof LogEvent.FrameAppended appended) {
-        appendedBytes += appended.frame().sizeBytes();
-      }
-    }
     writer.tell(new LogCommand.Append(write.write(), write.events()));
-    files.grown(log, appendedBytes);
     count(log);
   }
 
@@ -115,7 +113,7 @@ public final class ReplicaLog {
 
   /** See {@link RaftReplica#archiveOldFrames}. */
   public void archive(RaftReplica raft, long snapshotIndex) {
-    files.archive(raft, snapshotIndex);
+    raft.archiveOldFrames(snapshotIndex, archive.writingOn(io));
     count(raft.log());
   }
 
@@ -133,7 +131,7 @@ public final class ReplicaLog {
 
   /** Returns whether so many frames that wait for a state on disk are all that the heap takes. */
   public boolean hasNoRoomFor(long framesToApply) {
-    return isOnDisk && framesToApply >= context.surroundings().limit(budget.framesToApplyPerLog());
+    return isOnDisk && framesToApply >= context.surroundings().limit(share.framesToApply());
   }
 
   /** Records that the writes up to this one are durable. */
@@ -166,20 +164,28 @@ public final class ReplicaLog {
     share.snapshotHas(bytes);
   }
 
-  /** Returns the message with all of its commands in memory, so that it can be sent later. */
+  /**
+   * Returns the message with commands of its own in memory. It may be sent when the log's commands
+   * have left the heap, and the journal has deleted them.
+   */
   public RaftMessage inMemory(RaftMessage message) {
-    return files.readBack(message);
+    return !keepsCommands && message instanceof AppendEntries append && !append.frames().isEmpty()
+        ? append.inMemory()
+        : message;
   }
 
-  /** Frees the files of the frames up to {@code index}. Thread-safe; blocks. */
+  /** Frees the frames up to {@code index}, which nobody reads any more. Thread-safe; blocks. */
   public void forgetUpTo(long index) {
-    files.forgetUpTo(index);
+    archive.forgetUpTo(index);
+    writer.tell(new LogCommand.Release(index));
   }
 
   /** Gives the log's share of the budget back. May be called again. */
   public void close() {
     share.leave();
     endWatch.run();
-    files.close();
+    if (archive.writtenTo() > 0) { // it may be large, so it does not wait for the garbage collector
+      io.execute(() -> archive.forgetUpTo(Long.MAX_VALUE));
+    }
   }
 }

@@ -25,7 +25,11 @@ class LogBudgetTest {
     boolean obeys = true;
 
     Log(boolean isOnDisk) {
-      share = budget.join(isOnDisk, this::shorten);
+      this(isOnDisk, false);
+    }
+
+    Log(boolean isOnDisk, boolean keepsCommands) {
+      share = budget.join(isOnDisk, keepsCommands, this::shorten);
     }
 
     private void shorten(long keptBytes) {
@@ -134,27 +138,28 @@ class LogBudgetTest {
   }
 
   @Test
-  void logs_get_equal_parts_of_the_memory_and_what_a_stopped_one_had_goes_to_the_others() {
-    new Log(false);
-    assertThat(budget.memoryBytesPerLog()).isEqualTo(8 * MEBIBYTE);
-    new Log(false);
-    Log stopped = new Log(false);
+  void commands_that_the_journal_cannot_give_back_count_also_for_a_state_on_disk() {
+    Log log = new Log(true, true);
 
-    stopped.share.leave();
-    stopped.share.leave();
+    log.grow(BUDGET_FRAMES);
+    assertThat(log.toldToKeep).isEmpty();
+    log.grow(10);
 
-    assertThat(budget.memoryBytesPerLog()).isEqualTo(4 * MEBIBYTE);
+    assertThat(log.toldToKeep).hasSize(1);
   }
 
   @Test
-  void no_log_gets_less_memory_than_it_needs_for_what_is_on_its_way() {
-    LogBudget usual = new LogBudget(1, Heap.USUAL, 1, 1);
-    for (int i = 0; i < 1_000; i++) {
-      new Log(false);
-      usual.join(false, kept -> {});
-    }
+  void fewer_frames_may_wait_for_a_machine_if_their_commands_stay_in_the_heap() {
+    Log readBack = new Log(true, false);
+    Log inHeap = new Log(true, true);
+    Log stopped = new Log(true);
+    readBack.grow(10);
+    inHeap.grow(10);
 
-    assertThat(usual.memoryBytesPerLog()).isEqualTo(MEBIBYTE / 4);
-    assertThat(budget.memoryBytesPerLog()).isEqualTo(MEBIBYTE / 32);
+    stopped.share.leave();
+    stopped.share.leave();
+
+    assertThat(readBack.share.framesToApply()).isEqualTo(5 * BUDGET_FRAMES / 2);
+    assertThat(inHeap.share.framesToApply()).isEqualTo(BUDGET_FRAMES / 2);
   }
 }
