@@ -1,4 +1,5 @@
 package io.troupe.actors.spi;
+import java.time.Duration;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
@@ -110,6 +111,14 @@ public interface Surroundings {
    * nodes and at all times, because replicas apply commands by it.
    */
   default int limit(int usual) {
+    return usual;
+  }
+
+  /**
+   * Returns for how long work may be put off so that it is done in batches. A simulation draws
+   * these intervals, which may differ between nodes.
+   */
+  default Duration batchInterval(Duration usual) {
     return usual;
   }
 

@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.node;
+import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.ByteBudget;
@@ -56,7 +57,7 @@ final class GroupActors {
   private final NodeResources resources;
 
   GroupActors(
-      TroupeSettings settings, Surroundings surroundings, Scheduler scheduler, BulkRoad bulk) {
+      TroupeSettings settings, Surroundings surroundings, Scheduler scheduler, FramePacer.Timer timer, BulkRoad bulk) {
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
     this.resources =
@@ -67,7 +68,8 @@ final class GroupActors {
             new CatchUpPermits(surroundings::nanoTime),
             bulk,
             new Deadlines(scheduler, surroundings::nanoTime),
-            new ElectionStagger(surroundings.nanoTime()));
+            new ElectionStagger(surroundings.nanoTime()),
+            new FramePacer(timer, surroundings::nanoTime, surroundings.batchInterval(FramePacer.MAX_INTERVAL)));
   }
 
   Optional<CopyProgress> copyProgress() {

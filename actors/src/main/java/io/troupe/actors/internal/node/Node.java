@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.node;
+import io.troupe.actors.internal.group.FramePacer;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.Group;
@@ -124,7 +125,11 @@ public final class Node implements ReplicaHost, Extension {
     this.pace = Pace.of(surroundings, scheduler, consensus, ofCallers);
     this.bulk = new BulkRoad(settings.budget().heap(), surroundings::nanoTime);
     this.bulkCalls = newBulkCalls();
-    this.actors = new GroupActors(settings, surroundings, scheduler, bulk);
+    FramePacer.Timer timer =
+        others.isPresent()
+            ? (delay, task) -> scheduler.scheduleOnce(delay, task, consensus)
+            : new PreciseTimer(system, consensus);
+    this.actors = new GroupActors(settings, surroundings, scheduler, timer, bulk);
     this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.modules().forEach(module -> module.attach(system, this));

@@ -87,6 +87,11 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
   }
 
   @Override
+  Duration batchInterval(NodeId node, Duration usual) {
+    return drawBatchInterval(node, usual);
+  }
+
+  @Override
   void begin() {
     clients.keepBusy(scenario.operationIntervalNanos(), scenario.horizonNanos());
     if (scenario.moves()) {

@@ -1,4 +1,5 @@
 package io.troupe.simulator.actors;
+import java.time.Duration;
 
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.database.StateDatabase;
@@ -67,6 +68,11 @@ final class SimulatedSurroundings implements Surroundings {
   @Override
   public RandomGenerator newRandom() {
     return new SplittableRandom(parts.random().nextLong());
+  }
+
+  @Override
+  public Duration batchInterval(Duration usual) {
+    return world.batchInterval(parts.id(), usual);
   }
 
   @Override

@@ -358,6 +358,11 @@ class StoreSimulation extends OutageWorld {
     }
   }
 
+  @Override
+  Duration batchInterval(NodeId node, Duration usual) {
+    return drawBatchInterval(node, usual);
+  }
+
   /** Half of the limits are small, and the same on all nodes. */
   @Override
   int limit(int usual) {

@@ -35,7 +35,12 @@ final class CommandBatch {
 
   /** Returns whether the first who waits asked before {@code nanos}. */
   boolean beganBefore(long nanos) {
-    return requests.getFirst().askedNanos() - nanos < 0;
+    return firstAskedNanos() - nanos < 0;
+  }
+
+  /** Returns when the first who waits asked. */
+  long firstAskedNanos() {
+    return requests.getFirst().askedNanos();
   }
 
   int sizeBytes() {

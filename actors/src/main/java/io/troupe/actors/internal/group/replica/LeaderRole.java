@@ -8,8 +8,8 @@ import io.troupe.actors.internal.group.client.Request;
 import java.util.Optional;
 
 /**
- * A leader gathers its requests into frames and rounds of reads. There is no timer: the first
- * request asks for a flush at the end of the node's cycle.
+ * A leader gathers its requests into frames and rounds of reads. The first request asks for a flush at
+ * the end of the node's cycle.
  */
 record LeaderRole(
     GroupContext context,
@@ -30,7 +30,7 @@ record LeaderRole(
     switch (request) {
       case Request.Write write -> {
         writes.add(write);
-        timer.flushSoon();
+        onProgress();
       }
       case Request.Read _, Request.ReadIndex _ -> {
         reads.add(request);
@@ -61,16 +61,20 @@ record LeaderRole(
     if (pauseNanos > 0 && writes.hasQueued()) {
       timer.wakeBy(context.now() + pauseNanos);
     }
-    if ((writes.hasQueued() || reads.hasQueued()) && !writes.hasUncommitted()) {
+    if ((mayPropose() || reads.hasQueued()) && !writes.hasUncommitted()) {
       timer.wakeSoon(); // they wait for the state machine, which does not say when it is done
     }
   }
 
   @Override
   public void onProgress() {
-    if (writes.hasQueued()) {
+    if (mayPropose()) {
       timer.flushSoon();
     }
+  }
+
+  private boolean mayPropose() {
+    return writes.hasQueued() && !writes.awaitsTurn();
   }
 
   @Override

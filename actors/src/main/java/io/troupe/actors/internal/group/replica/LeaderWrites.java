@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.group.replica;
+import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.Codec;
 import io.troupe.actors.internal.group.GroupContext;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * next waits until it has many commands and no fewer than that one. It waits for a few times as
  * long as frames queue on their way, which is hardly at all on nodes with time to spare. Then
  * whatever comes next lets it go: a request, an answer, or a tick.
+ *
+ * <p>A frame with few commands also waits for the node's {@link FramePacer}.
  */
 final class LeaderWrites {
   /** Commands in one frame: a machine that takes a millisecond for each is done in time. */
@@ -50,6 +53,8 @@ final class LeaderWrites {
   private final RequestRouter router;
   private final ReplicaLog log;
   private final ReplicaMachine machine;
+  private final FramePacer pacer;
+  private final FramePacer.Proposer proposer;
   private final ArrayDeque<CommandBatch> batches = new ArrayDeque<>();
   private final PendingFrames uncommitted = new PendingFrames();
   private @Nullable CommandBatch proposing;
@@ -57,6 +62,7 @@ final class LeaderWrites {
   private int lastCommands;
   private int lastBytes = 256;
   private long lastNanos;
+  private boolean awaitsTurn;
 
   LeaderWrites(
       GroupContext context,
@@ -64,15 +70,16 @@ final class LeaderWrites {
       RaftReplica raft,
       Consumer<RaftInput> step,
       RequestRouter router,
-      ReplicaLog log,
-      ReplicaMachine machine) {
+      ReplicaData data, FramePacer pacer, FramePacer.Proposer proposer) {
     this.context = context;
     this.commands = commands;
     this.raft = raft;
     this.step = step;
     this.router = router;
-    this.log = log;
-    this.machine = machine;
+    this.log = data.log();
+    this.machine = data.machine();
+    this.pacer = pacer;
+    this.proposer = proposer;
   }
 
   /** Queues a write. An old batch takes no more: it is refused whole, once its last one is late. */
@@ -94,6 +101,15 @@ final class LeaderWrites {
     return !batches.isEmpty();
   }
 
+  /** Returns whether the queued writes wait for the pacer, which will ask for a flush. */
+  boolean awaitsTurn() {
+    return awaitsTurn && hasQueued() && !hasManyCommands();
+  }
+
+  private boolean hasManyCommands() {
+    return batches.size() > 1 || batches.element().count() >= MANY_COMMANDS;
+  }
+
   boolean hasUncommitted() {
     return uncommitted.size() > 0;
   }
@@ -102,6 +118,7 @@ final class LeaderWrites {
    * Proposes as many queued writes as the disks, the quorum and the state machine have room for.
    */
   void propose() {
+    awaitsTurn = false;
     while (hasQueued()
         && raft.role() == RoleKind.LEADER
         && diskHasRoom()
@@ -109,6 +126,10 @@ final class LeaderWrites {
         && context.isShortWait(uncommitted.ageNanos(context.now()))
         && machine.keepsUp()
         && pauseNanos() == 0) {
+      if (!hasManyCommands() && !pacer.tryPropose(proposer, batches.element().firstAskedNanos())) {
+        awaitsTurn = true;
+        return;
+      }
       CommandBatch batch = batches.remove();
       lastCommands = batch.count();
       lastBytes = batch.sizeBytes();
@@ -167,7 +188,12 @@ final class LeaderWrites {
 
   /** Returns the clients that wait for frames which are committed now. */
   List<MachineCommand.Waiting> takeCommitted(List<Frame> frames) {
-    return uncommitted.take(frames, context.now());
+    int before = uncommitted.size();
+    List<MachineCommand.Waiting> waiting = uncommitted.take(frames, context.now());
+    if (uncommitted.size() < before) {
+      pacer.onCommitted(proposer, uncommitted.queueingNanos());
+    }
+    return waiting;
   }
 
   /** Answers the proposed writes that were asked before a deadline. */
@@ -196,5 +222,6 @@ final class LeaderWrites {
     }
     batches.forEach(batch -> batch.requests().forEach(router::hold));
     batches.clear();
+    awaitsTurn = false;
   }
 }

@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.group.replica;
+import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.Deadlines;
@@ -18,4 +19,5 @@ public record NodeResources(
     CatchUpPermits catchUps,
     BulkRoad bulk,
     Deadlines deadlines,
-    ElectionStagger elections) {}
+    ElectionStagger elections,
+    FramePacer pacer) {}

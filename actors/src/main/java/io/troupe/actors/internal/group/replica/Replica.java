@@ -109,7 +109,7 @@ final class Replica {
     this.reads = new LeaderReads(context, self, peers, raft, step, router, data.machine(), recent);
     LeaderWrites writes =
         new LeaderWrites(
-            context, setup.group().commands(), raft, step, router, data.log(), data.machine());
+            context, setup.group().commands(), raft, step, router, data, setup.node().pacer(), timer);
     this.follower = new FollowerRole(raft, router, followerReads, timer);
     this.candidate = new CandidateRole(router);
     this.leader = new LeaderRole(context, writes, reads, membersChange, handOver, router, timer);

@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.group.replica;
+import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.internal.cycle.CyclePool;
 import io.troupe.actors.internal.cycle.Step;
@@ -10,9 +11,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Sends the replica actor the messages that it asks of itself: a tick by a deadline, and a flush at
- * the end of the node's cycle.
+ * the end of the node's cycle or in a turn of its {@link FramePacer}.
  */
-final class ReplicaTimer {
+final class ReplicaTimer implements FramePacer.Proposer {
   /** The messages that were in the mailbox when {@link #flushSoon} was called have been handled. */
   record Flush() implements ReplicaCommand {}
 
@@ -42,6 +43,11 @@ final class ReplicaTimer {
       isFlushAsked = true;
       CyclePool.at(Step.PROPOSE, flush);
     }
+  }
+
+  @Override
+  public void onTurn() {
+    flush.run();
   }
 
   void onFlush() {
