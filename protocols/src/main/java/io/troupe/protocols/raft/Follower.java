@@ -143,12 +143,20 @@ final class Follower implements RaftRole {
       isResting = false;
       leaderHeard = false;
       leaderLost = true;
-      electionDeadlineNanos = Math.min(electionDeadlineNanos, nowNanos + context.turnNanos(peer));
+      standAt(isOnlySuccessor() ? nowNanos : nowNanos + context.turnNanos(peer));
     } else if (leader == null && peer.equals(candidate)) {
       long wait = context.settings.electionTimeoutNanos() + context.turnNanos(peer);
       electionDeadlineNanos = Math.min(electionDeadlineNanos, nowNanos + wait);
     }
     return this;
+  }
+
+  /**
+   * Returns whether the leader is lost, and the other follower of three lacks entries, as it does
+   * if it was spared. This replica then has no turn to wait for.
+   */
+  private boolean isOnlySuccessor() {
+    return leaderLost && holdsMore && context.membership.hasThreeVoters();
   }
 
   /**
@@ -350,6 +358,10 @@ final class Follower implements RaftRole {
       onPeerUnreachable(from, nowNanos); // a leader that stands leads no more
     }
     wake(nowNanos);
+    if (isOnlySuccessor()) {
+      standAt(nowNanos);
+      return onTick(nowNanos);
+    }
     return this;
   }
 

@@ -117,7 +117,7 @@ final class Leader implements RaftRole {
 
   @Override
   public long wakeAtNanos() {
-    return Math.min(heartbeatDueNanos, mayCommitNanos);
+    return Math.min(Math.min(heartbeatDueNanos, mayCommitNanos), replication.heldUntilNanos());
   }
 
   @Override
@@ -148,6 +148,9 @@ final class Leader implements RaftRole {
     } else if (hasWaited && transfer.hasAsked() && context.hasLeases()) {
       return Candidate.onTransfer(
           context, context.self, nowNanos); // no lease is possible in this term
+    }
+    if (nowNanos >= replication.heldUntilNanos()) {
+      replication.sendHeld(nowNanos);
     }
     advanceCommit(nowNanos); // others' leases may have ended, and a group of one hears nobody
     transfer.proceed(nowNanos);
@@ -192,15 +195,24 @@ final class Leader implements RaftRole {
         && context.log().splitOffAt() == 0;
   }
 
-  /** Ends the rest. The followers hear the leader within a heartbeat interval. */
+  /**
+   * Ends the rest, and sends the frames that are held back. The followers hear the leader within a
+   * heartbeat interval.
+   */
   void wake(long nowNanos) {
     wake(nowNanos, context.settings.heartbeatIntervalNanos());
+    replication.sendHeld(nowNanos);
   }
 
   private void wake(long nowNanos, long patienceNanos) {
     busyNanos = nowNanos;
     replication.wake(nowNanos);
     heartbeatDueNanos = Math.min(heartbeatDueNanos, nowNanos + patienceNanos);
+  }
+
+  /** The write that this replica has issued at {@code issuedNanos} is durable. */
+  void onOwnWrite(long issuedNanos, long nowNanos) {
+    replication.onOwnWrite(issuedNanos, nowNanos);
   }
 
   @Override
@@ -349,7 +361,7 @@ final class Leader implements RaftRole {
   Map<NodeId, Long> lag() {
     return context.membership.peers().stream()
         .flatMap(id -> replication.find(id).stream())
-        .collect(Collectors.toMap(peer -> peer.id, peer -> peer.lag(context.commitIndex())));
+        .collect(Collectors.toMap(peer -> peer.id, replication::lagOf));
   }
 
   /** Returns who should lead because the own disk stays behind its quorum. */
@@ -422,14 +434,14 @@ final class Leader implements RaftRole {
 
   private void append(Frame frame, long nowNanos) {
     RaftSettings settings = context.settings;
-    wake(
-        nowNanos, isSteady(nowNanos) ? settings.silenceNanos() : settings.heartbeatIntervalNanos());
+    boolean isSteady = isSteady(nowNanos);
+    wake(nowNanos, isSteady ? settings.silenceNanos() : settings.heartbeatIntervalNanos());
     context.persist(new FrameAppended(frame));
     uncommittedBytes += frame.sizeBytes();
     if (frame.kind() == Frame.Kind.MEMBERS) {
       replication.membersChanged(nowNanos);
     }
-    replication.feedAll(nowNanos);
+    replication.onAppended(frame, isSteady && frame.kind() == Frame.Kind.COMMANDS, nowNanos);
   }
 
   /**

@@ -165,7 +165,7 @@ final class LeadershipTransfer {
     return replication
         .find(target)
         .filter(peer -> nowNanos - replication.countedNanos(peer, nowNanos) < patience)
-        .filter(peer -> peer.matchIndex() >= context.commitIndex())
+        .filter(peer -> replication.hasAllCommitted(peer))
         .isPresent();
   }
 

@@ -79,6 +79,11 @@ final class Membership {
     return quorums;
   }
 
+  /** Returns whether the members are three voters, this replica among them, and nobody else. */
+  boolean hasThreeVoters() {
+    return members.stage() == Members.Stage.SETTLED && members.voters().size() == 3 && peers.size() == 2;
+  }
+
   /** Returns all other members, also those that do not count. */
   List<NodeId> peers() {
     return peers;

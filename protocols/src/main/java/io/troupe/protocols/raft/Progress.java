@@ -39,8 +39,13 @@ sealed interface Progress {
       return inflightBytes;
     }
 
-    void sent(long lastIndex, long bytes) {
-      inflight.add(new Inflight(lastIndex, bytes));
+    /** Returns when the oldest unacknowledged frame was sent; {@link Long#MAX_VALUE} for none. */
+    long oldestSentNanos() {
+      return inflight.isEmpty() ? Long.MAX_VALUE : inflight.element().sentNanos;
+    }
+
+    void sent(long lastIndex, long bytes, long nowNanos) {
+      inflight.add(new Inflight(lastIndex, bytes, nowNanos));
       inflightBytes += bytes;
       nextIndex = lastIndex + 1;
     }
@@ -52,7 +57,7 @@ sealed interface Progress {
       nextIndex = Math.max(nextIndex, match + 1);
     }
 
-    private record Inflight(long lastIndex, long bytes) {}
+    private record Inflight(long lastIndex, long bytes, long sentNanos) {}
   }
 
   /**

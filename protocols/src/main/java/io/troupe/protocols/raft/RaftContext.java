@@ -47,6 +47,11 @@ final class RaftContext {
   final CatchUpPermit catchUpPermit;
   CopyPermit copyPermit = CopyPermit.ALWAYS;
 
+  /** See {@link RaftReplica#spareFollowers}; 0 if no follower is spared. */
+  long spareIntervalNanos;
+
+  WriteLatencies latencies = new WriteLatencies();
+
   /** See {@link RaftReplica#setMachineFull}. */
   long acknowledgesUpTo = Long.MAX_VALUE;
 

@@ -91,6 +91,17 @@ public final class RaftReplica {
   }
 
   /**
+   * Has this replica, while it leads three voters, send frames to its slower follower only once in
+   * each interval, unless the quicker one is late.
+   *
+   * @param latencies shared by all replicas of the node
+   */
+  public void spareFollowers(long intervalNanos, WriteLatencies latencies) {
+    context.spareIntervalNanos = intervalNanos;
+    context.latencies = latencies;
+  }
+
+  /**
    * Says whether the machine has as many frames to apply as the node has memory for. Meanwhile a
    * follower acknowledges no further entries, so that the leader's window stays full.
    */
@@ -252,7 +263,8 @@ public final class RaftReplica {
 
   /**
    * Returns for each other member how many committed entries it has not acknowledged, if this
-   * replica leads. For a member that has not answered in this term, those since the term began.
+   * replica leads. For a member that has not answered in this term, those since the term began. A
+   * member that lacks only what is {@linkplain #spareFollowers held back} from it has no lag.
    */
   public Map<NodeId, Long> lag() {
     return role instanceof Leader leader ? leader.lag() : Map.of();
@@ -447,6 +459,9 @@ public final class RaftReplica {
   }
 
   private void onPersisted(RaftInput.Persisted input, long nowNanos) {
+    if (role instanceof Leader leader) {
+      leader.onOwnWrite(context.durableLog.oldestPendingNanos(), nowNanos);
+    }
     context.persisted(input.write());
     become(role.onDurable(nowNanos), nowNanos);
   }

@@ -32,6 +32,7 @@ final class Replication {
 
   private final RaftContext context;
   private final Map<NodeId, Peer> peers = new LinkedHashMap<>();
+  private final Sparing sparing;
   private long round;
 
   /** The round in which the followers were told to rest; 0 if they were not. */
@@ -39,6 +40,7 @@ final class Replication {
 
   Replication(RaftContext context, long nowNanos) {
     this.context = context;
+    this.sparing = new Sparing(context);
     for (NodeId id : context.membership.peers()) {
       peers.put(id, newPeer(id, context.compaction.heldByAll(), nowNanos));
     }
@@ -306,6 +308,9 @@ final class Replication {
 
   /** Does the same for one follower. */
   void heartbeat(Peer peer, long nowNanos) {
+    if (sparing.holds(peer)) {
+      sendHeld(nowNanos);
+    }
     switch (peer.progress()) {
       case Probing probing -> {
         long next =
@@ -337,11 +342,45 @@ final class Replication {
     }
   }
 
-  /** Sends every follower what it may take now. */
-  void feedAll(long nowNanos) {
+  /**
+   * Sends every follower what it may take now.
+   *
+   * @param maySpare whether the new frame may be held back from a follower
+   */
+  void onAppended(Frame frame, boolean maySpare, long nowNanos) {
+    if (!maySpare || !sparing.tryHold(frame, peers.values(), nowNanos)) {
+      sendHeld(nowNanos);
+    }
     for (Peer peer : peers.values()) {
       feed(peer, nowNanos);
     }
+  }
+
+  /** Returns when {@link #sendHeld} is due; {@link Long#MAX_VALUE} if nothing is held back. */
+  long heldUntilNanos() {
+    return sparing.dueNanos();
+  }
+
+  /** Sends the frames that are held back. They are no copy, also if they are committed by now. */
+  void sendHeld(long nowNanos) {
+    Peer spared = sparing.release(nowNanos).orElse(null);
+    if (spared != null && spared.progress() instanceof Replicating replicating) {
+      fillWindow(spared, replicating, CopyPermit.ALWAYS, nowNanos);
+    }
+  }
+
+  void onOwnWrite(long issuedNanos, long nowNanos) {
+    sparing.onStored(context.self, issuedNanos, nowNanos);
+  }
+
+  /** Returns how many committed entries a follower lacks, unless they are only held back. */
+  long lagOf(Peer peer) {
+    return sparing.lacksOnlyHeldFrames(peer) ? 0 : peer.lag(context.commitIndex());
+  }
+
+  /** Returns whether a follower has all committed entries that are not held back from it. */
+  boolean hasAllCommitted(Peer peer) {
+    return peer.matchIndex() >= context.commitIndex() || sparing.lacksOnlyHeldFrames(peer);
   }
 
   void onAccepted(Peer peer, AppendAccepted reply, long nowNanos) {
@@ -356,7 +395,14 @@ final class Replication {
     peer.matched(reply.match());
     peer.supports(reply.support());
     switch (peer.progress()) {
-      case Replicating replicating -> replicating.acknowledged(peer.matchIndex());
+      case Replicating replicating -> {
+        int inflight = replicating.inflightFrames();
+        long sentNanos = replicating.oldestSentNanos();
+        replicating.acknowledged(peer.matchIndex());
+        if (replicating.inflightFrames() < inflight) {
+          sparing.onStored(peer.id, sentNanos, nowNanos);
+        }
+      }
       case Probing probing ->
           peer.become(new Replicating(Math.max(probing.nextIndex(), peer.matchIndex() + 1)));
       case Snapshotting _, Progress.AwaitingTurn _
@@ -518,44 +564,46 @@ final class Replication {
           startSnapshot(peer, nowNanos);
         } else {
           peer.become(new Probing(probing.nextIndex(), true));
-          List<Frame> probe = permittedFrames(peer, probing.nextIndex(), 1);
+          List<Frame> probe = permittedFrames(peer, probing.nextIndex(), 1, context.copyPermit);
           send(peer, context.log().before(probing.nextIndex()), probe, nowNanos);
         }
       }
       case Replicating replicating -> {
-        if (isCompacted(replicating.nextIndex())) {
-          startSnapshot(peer, nowNanos);
-        } else {
-          fillWindow(peer, replicating, nowNanos);
+        if (!sparing.holds(peer)) {
+          fillWindow(peer, replicating, context.copyPermit, nowNanos);
         }
       }
       case Probing _, Snapshotting _, Progress.AwaitingTurn _ -> {}
     }
   }
 
-  private void fillWindow(Peer peer, Replicating replicating, long nowNanos) {
+  private void fillWindow(Peer peer, Replicating replicating, CopyPermit permit, long nowNanos) {
+    if (isCompacted(replicating.nextIndex())) {
+      startSnapshot(peer, nowNanos);
+      return;
+    }
     RaftSettings settings = context.settings;
     while (replicating.nextIndex() <= context.log().last().index()
         && replicating.inflightFrames() < settings.maxInflightFrames()
         && replicating.inflightBytes() < settings.maxInflightBytes()) {
       int room = settings.maxInflightFrames() - replicating.inflightFrames();
-      List<Frame> frames = permittedFrames(peer, replicating.nextIndex(), room);
+      List<Frame> frames = permittedFrames(peer, replicating.nextIndex(), room, permit);
       if (frames.isEmpty()) {
         return;
       }
       send(peer, context.log().before(replicating.nextIndex()), frames, nowNanos);
       for (Frame frame : frames) {
-        replicating.sent(frame.lastIndex(), frame.sizeBytes());
+        replicating.sent(frame.lastIndex(), frame.sizeBytes(), nowNanos);
       }
     }
   }
 
   /** Returns the frames for one message; none if they must wait for the {@link CopyPermit}. */
-  private List<Frame> permittedFrames(Peer peer, long next, int maxFrames) {
+  private List<Frame> permittedFrames(Peer peer, long next, int maxFrames, CopyPermit permit) {
     List<Frame> frames = context.log().read(next, maxFrames, context.settings.maxMessageBytes());
     boolean isPermitted =
         next > context.commitIndex()
-            || context.copyPermit.tryAcquire(
+            || permit.tryAcquire(
                 peer.id, frames.stream().mapToLong(Frame::sizeBytes).sum());
     return isPermitted ? List.copyOf(frames) : List.of();
   }

@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.node;
+import io.troupe.protocols.raft.WriteLatencies;
 import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.ReplicatedGroup;
@@ -69,7 +70,7 @@ final class GroupActors {
             bulk,
             new Deadlines(scheduler, surroundings::nanoTime),
             new ElectionStagger(surroundings.nanoTime()),
-            new FramePacer(timer, surroundings::nanoTime, surroundings.batchInterval(FramePacer.MAX_INTERVAL)));
+            new FramePacer(timer, surroundings::nanoTime, surroundings.batchInterval(FramePacer.MAX_INTERVAL)), new WriteLatencies());
   }
 
   Optional<CopyProgress> copyProgress() {

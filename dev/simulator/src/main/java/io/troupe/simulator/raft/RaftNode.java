@@ -1,4 +1,6 @@
 package io.troupe.simulator.raft;
+import java.util.random.RandomGenerator;
+import java.time.Duration;
 
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
@@ -142,6 +144,10 @@ final class RaftNode extends SimulatedNode<RaftLife, LogEvent, Post> {
             .factory()
             .create(setup.settings(), id(), setup.configured(), state, random("replica"), promises);
     replica.limitCatchUp(this::tryToCatchUp);
+    RandomGenerator sparing = random("sparing");
+    if (sparing.nextBoolean()) {
+      replica.spareFollowers(Duration.ofMillis(sparing.nextLong(1, 160)).toNanos());
+    }
     return new RaftLife(setup, this, replica, snapshots, !isLost(state.log().snapshot()));
   }
 

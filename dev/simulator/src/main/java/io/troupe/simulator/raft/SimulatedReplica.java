@@ -1,4 +1,5 @@
 package io.troupe.simulator.raft;
+import io.troupe.protocols.raft.WriteLatencies;
 
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
@@ -39,6 +40,9 @@ public interface SimulatedReplica {
 
   /** Has the replica ask {@code permit} from now on before it fetches a whole state. */
   default void limitCatchUp(CatchUpPermit permit) {}
+
+  /** See {@link RaftReplica#spareFollowers}. */
+  default void spareFollowers(long intervalNanos) {}
 
   /** See {@link RaftReplica#setMachineFull}. */
   default void setMachineFull(boolean isFull) {}
@@ -111,6 +115,11 @@ public interface SimulatedReplica {
       @Override
       public List<Output> stop(long nowNanos) {
         return replica.stop(nowNanos);
+      }
+
+      @Override
+      public void spareFollowers(long intervalNanos) {
+        replica.spareFollowers(intervalNanos, new WriteLatencies());
       }
 
       @Override

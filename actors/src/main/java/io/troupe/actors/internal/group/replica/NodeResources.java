@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.group.replica;
+import io.troupe.protocols.raft.WriteLatencies;
 import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.internal.common.ByteBudget;
@@ -20,4 +21,4 @@ public record NodeResources(
     BulkRoad bulk,
     Deadlines deadlines,
     ElectionStagger elections,
-    FramePacer pacer) {}
+    FramePacer pacer, WriteLatencies latencies) {}

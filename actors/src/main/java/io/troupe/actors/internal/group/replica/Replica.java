@@ -375,6 +375,7 @@ final class Replica {
 
   private void tick() {
     timer.onTick();
+    data.machine().applyIfDue();
     long now = context.now();
     handOver.expire(now);
     router.expire(now);
@@ -420,7 +421,8 @@ final class Replica {
 
   private void setAlarm() {
     long delay = timer.electionDelayNanos() + unfitDelayNanos();
-    timer.wakeBy(Math.min(raft.wakeAtNanos() + delay, handOver.dueNanos()));
+    long others = Math.min(handOver.dueNanos(), data.machine().dueNanos());
+    timer.wakeBy(Math.min(raft.wakeAtNanos() + delay, others));
     if (router.isBusy()) {
       timer.wakeSoon();
     }

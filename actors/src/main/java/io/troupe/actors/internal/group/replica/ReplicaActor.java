@@ -203,6 +203,7 @@ public final class ReplicaActor {
             setup.promises(),
             data.catchUp());
     raft.beginOnlyWith(setup.beginPermit());
+    raft.spareFollowers(context.followerIntervalNanos(), setup.node().latencies());
     long earlier = Math.max(recovered.state().incarnation(), firstLogName);
     long incarnation = setup.incarnations().next(context.group(), earlier);
     OldCopyGuard guard = new OldCopyGuard(setup.staleDisks(), context.group(), raft, firstLogName);

@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.group.replica;
+import io.troupe.actors.internal.group.machine.MachineCommand;
 
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
@@ -155,7 +156,12 @@ final class ReplicaOutputs {
 
   private void onApply(Output.Apply output) {
     data.catchUp().onApply();
-    data.machine().apply(output.frames(), writes.takeCommitted(output.frames()));
+    List<MachineCommand.Waiting> waiting = writes.takeCommitted(output.frames());
+    if (waiting.isEmpty() && raft.role() == RoleKind.FOLLOWER) {
+      data.machine().applyLater(output.frames());
+    } else {
+      data.machine().apply(output.frames(), waiting);
+    }
   }
 
   private void onRestoreSnapshot(Output.RestoreSnapshot output) {
@@ -199,6 +205,7 @@ final class ReplicaOutputs {
   }
 
   private void onRoleChanged(Output.RoleChanged output) {
+    data.machine().applyDeferred();
     boolean isLeader = output.role() == RoleKind.LEADER;
     if (wasLeader && !isLeader) {
       copies.endAll();
