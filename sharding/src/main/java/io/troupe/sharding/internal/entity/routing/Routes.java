@@ -21,12 +21,15 @@ public final class Routes {
   /** The time between two checks that the leader to which messages go still leads. */
   private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(1);
 
+  /** The same while nothing waits, on a node whose replica hears of a new leader by itself. */
+  private static final Duration REPLICA_CHECK_INTERVAL = Duration.ofSeconds(10);
+
   /** The route to one shard, and the search for its leader. */
   private static final class Destination {
     private final Route route;
     private Leadership leadership = new Leadership(0, Optional.empty());
     private boolean isSeeking;
-    private long nextSeekNanos = Long.MIN_VALUE;
+    private long soughtNanos = Long.MIN_VALUE;
 
     private Destination(Route route) {
       this.route = route;
@@ -68,7 +71,7 @@ public final class Routes {
       int shard = shards.numberOf(setup.type() + "|" + message.entityId());
       Destination destination = destination(shard);
       destination.route.send(message);
-      seekLeader(shard, destination);
+      seekLeader(shard, destination, destination.route.isBusy());
     }
   }
 
@@ -95,7 +98,7 @@ public final class Routes {
     destination.leadership = now;
     destination.route.leaderIs(now.leader());
     if (destination.route.holdsMessages()) {
-      seekLeader(shard, destination);
+      seekLeader(shard, destination, /* isWaitedFor= */ true);
     }
     return destination.route.isBusy();
   }
@@ -107,7 +110,7 @@ public final class Routes {
 
   /** Asks a shard for its leader, if that is due. */
   public void seekLeader(int shard) {
-    seekLeader(shard, destination(shard));
+    seekLeader(shard, destination(shard), /* isWaitedFor= */ true);
   }
 
   /**
@@ -115,17 +118,18 @@ public final class Routes {
    * leader is asked now and then, too, as messages to entities get no answer that would show its
    * end.
    */
-  private void seekLeader(int number, Destination destination) {
+  private void seekLeader(int number, Destination destination, boolean isWaitedFor) {
     Leadership leadership = destination.leadership;
     if (shards == null || leadership.isOf(setup.self())) {
       return;
     }
     Shard shard = shards.all().get(number);
     long now = backlog.nowNanos();
+    Duration interval = shard.isHere() && !isWaitedFor ? REPLICA_CHECK_INTERVAL : LEADER_CHECK_INTERVAL;
     boolean isDue =
-        leadership.leader().isEmpty() ? !shard.isHere() : now >= destination.nextSeekNanos;
+        leadership.leader().isEmpty() ? !shard.isHere() : now - interval.toNanos() >= destination.soughtNanos;
     if (isDue && !destination.isSeeking) {
-      destination.nextSeekNanos = now + LEADER_CHECK_INTERVAL.toNanos();
+      destination.soughtNanos = now;
       destination.isSeeking = true;
       seek.accept(shard);
     }
@@ -147,7 +151,7 @@ public final class Routes {
     destinations.forEach((shard, destination) -> {
       if (destination.route.isBusy()) {
         destination.route.retry();
-        seekLeader(shard, destination);
+        seekLeader(shard, destination, /* isWaitedFor= */ true);
       }
     });
   }
@@ -163,7 +167,7 @@ public final class Routes {
     destinations.forEach((shard, destination) -> {
       if (destination.route.awaitsAnswers()) {
         destination.route.checkAnswers(nowNanos);
-        seekLeader(shard, destination);
+        seekLeader(shard, destination, /* isWaitedFor= */ true);
       }
     });
     return destinations.values().stream().anyMatch(it -> it.route.awaitsAnswers());
