@@ -60,6 +60,13 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   CompletionStage<Map<NodeId, Long>> lag();
 
   /**
+   * Says whether somebody waits for what this node's replica applies, as a live query does. A
+   * watched follower hears of commits and applies them at once. Others may be 100 ms late, and hear
+   * of a lone commit only with the next heartbeat.
+   */
+  void setWatched(boolean isWatched);
+
+  /**
    * Lets {@code user} finish before this node hands leadership over. Afterwards watchers hear who
    * leads, which is still this node if the other one did not take over.
    */

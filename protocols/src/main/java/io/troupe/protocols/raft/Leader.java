@@ -393,6 +393,12 @@ final class Leader implements RaftRole {
     replication.onSnapshotUnavailable(to, position, nowNanos);
   }
 
+  void onFollowerWatched(NodeId node, long nowNanos) {
+    long until = nowNanos + RaftInput.FollowerWatched.DURATION.toNanos();
+    replication.find(node).ifPresent(peer -> peer.watchedUntil(until));
+    replication.tellWatchedFollowers(nowNanos);
+  }
+
   void onCopyPermitted(NodeId to, long nowNanos) {
     replication.find(to).ifPresent(peer -> replication.feed(peer, nowNanos));
   }
@@ -465,6 +471,7 @@ final class Leader implements RaftRole {
       context.commitTo(reached);
       busyNanos = nowNanos;
       continueChange(nowNanos);
+      replication.tellWatchedFollowers(nowNanos);
     }
     reads.advance(context.hasCommittedInTerm(), nowNanos);
   }

@@ -42,6 +42,10 @@ final class Peer {
   /** The time at which something was last sent that makes the leader heard. */
   private long sentNanos;
 
+  /** The commit index that it was last sent. */
+  private long sentCommit;
+
+  private long watchedUntilNanos = Long.MIN_VALUE;
   private Progress progress;
   private long caughtUpTo;
   private long caughtUpNanos;
@@ -93,8 +97,22 @@ final class Peer {
     return sentNanos;
   }
 
-  void sentAt(long nanos) {
-    sentNanos = nanos;
+  void sent(long commitIndex, long nowNanos) {
+    sentCommit = commitIndex;
+    sentNanos = nowNanos;
+  }
+
+  long sentCommit() {
+    return sentCommit;
+  }
+
+  /** See {@link RaftInput.FollowerWatched}. */
+  boolean isWatched(long nowNanos) {
+    return nowNanos < watchedUntilNanos;
+  }
+
+  void watchedUntil(long nanos) {
+    watchedUntilNanos = nanos;
   }
 
   /** Returns false if the follower was heard with another log than the member had. */

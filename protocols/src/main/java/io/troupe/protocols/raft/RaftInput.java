@@ -1,4 +1,5 @@
 package io.troupe.protocols.raft;
+import java.time.Duration;
 
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.InternalApi;
@@ -153,6 +154,14 @@ public sealed interface RaftInput {
 
   /** The {@link CopyPermit} has room again for the follower on {@code node}. */
   record CopyPermitted(NodeId node) implements RaftInput {}
+
+  /**
+   * Somebody on {@code node} waits for what its replica applies. For {@link #DURATION}, a leader
+   * does not spare that follower, and tells it of a commit that no further frame would.
+   */
+  record FollowerWatched(NodeId node) implements RaftInput {
+    public static final Duration DURATION = Duration.ofMinutes(1);
+  }
 
   /**
    * A client's request that was forwarded to the leader has had no answer for two election

@@ -368,6 +368,7 @@ public final class RaftReplica {
       case RaftInput.PeerReachable peer -> onPeerReachable(peer, nowNanos);
       case RaftInput.PeerUnreachable peer -> onPeerUnreachable(peer, nowNanos);
       case RaftInput.CopyPermitted permitted -> onCopyPermitted(permitted, nowNanos);
+      case RaftInput.FollowerWatched watched -> onFollowerWatched(watched, nowNanos);
       case RaftInput.RequestUnanswered _ -> onRequestUnanswered(nowNanos);
       case RaftInput.RequestRefused refused -> onRequestRefused(refused, nowNanos);
     }
@@ -581,6 +582,12 @@ public final class RaftReplica {
   private void onCopyPermitted(RaftInput.CopyPermitted input, long nowNanos) {
     if (role instanceof Leader leader) {
       leader.onCopyPermitted(input.node(), nowNanos);
+    }
+  }
+
+  private void onFollowerWatched(RaftInput.FollowerWatched input, long nowNanos) {
+    if (role instanceof Leader leader) {
+      leader.onFollowerWatched(input.node(), nowNanos);
     }
   }
 

@@ -369,6 +369,24 @@ final class Replication {
     }
   }
 
+  /**
+   * Tells the watched followers that the whole log is committed. While it is not, the next commit
+   * or the next frame follows soon.
+   */
+  void tellWatchedFollowers(long nowNanos) {
+    long commit = context.commitIndex();
+    for (Peer peer : peers.values()) {
+      if (peer.isWatched(nowNanos) && peer.progress() instanceof Replicating) {
+        if (sparing.holds(peer)) {
+          sendHeld(nowNanos);
+        }
+        if (commit == context.log().last().index() && peer.sentCommit() < commit) {
+          heartbeat(peer, nowNanos);
+        }
+      }
+    }
+  }
+
   void onOwnWrite(long issuedNanos, long nowNanos) {
     sparing.onStored(context.self, issuedNanos, nowNanos);
   }
@@ -613,7 +631,7 @@ final class Replication {
    * term is durable before it is elected.
    */
   private void send(Peer peer, LogPosition prev, List<Frame> frames, long nowNanos) {
-    peer.sentAt(nowNanos);
+    peer.sent(context.commitIndex(), nowNanos);
     context.outbox.sendInParallel(
         peer.id,
         new AppendEntries(

@@ -63,7 +63,9 @@ final class Sparing {
     Target quick = isFirstQuicker ? targets.getFirst() : targets.getLast();
     Target spared = isFirstQuicker ? targets.getLast() : targets.getFirst();
     long patience = Math.min(2 * latencyOf(quick) + JITTER_NANOS, interval);
-    if (context.latencies.nanosOf(context.self) >= patience) {
+    if (spared.peer.isWatched(nowNanos)) {
+      return false;
+    } else if (context.latencies.nanosOf(context.self) >= patience) {
       return false; // the followers commit sooner without this node's disk
     }
     if (hold == null && spared.progress.nextIndex() == frame.firstIndex()) {

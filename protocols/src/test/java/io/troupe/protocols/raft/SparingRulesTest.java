@@ -169,6 +169,36 @@ class SparingRulesTest {
     assertThat(learns.replica.wakeAtNanos()).isEqualTo(learns.nowNanos());
   }
 
+  @Test
+  void a_watched_follower_gets_frames_and_a_lone_commit_at_once_until_its_notice_has_expired() {
+    commitWithB();
+    RaftInput watched = new RaftInput.FollowerWatched(C);
+    assertThat(appendsTo(C, leader.on(watched))).map(AppendEntries::commit).containsExactly(4L);
+
+    assertThat(framesTo(C, leader.propose(3, "x"))).hasSize(1);
+    leader.sync();
+    List<Output> outputs = leader.accept(B, 5);
+    assertThat(appendsTo(C, outputs)).map(AppendEntries::commit).containsExactly(5L);
+    assertThat(appendsTo(B, outputs)).isEmpty();
+    assertThat(leader.accept(C, 5)).isEmpty();
+
+    leader.pass(RaftInput.FollowerWatched.DURATION.toMillis());
+    leader.propose(4, "y");
+    leader.sync();
+    assertThat(appendsTo(C, leader.accept(B, 6))).isEmpty();
+  }
+
+  @Test
+  void a_watched_follower_is_not_told_of_a_commit_while_a_further_frame_is_under_way() {
+    leader.on(new RaftInput.FollowerWatched(C));
+    leader.propose(2, "x");
+    leader.propose(3, "y");
+    leader.sync();
+
+    assertThat(appendsTo(C, leader.accept(B, 4))).isEmpty();
+    assertThat(appendsTo(C, leader.accept(B, 5))).hasSize(1);
+  }
+
   private static ReplicaFixture followerOfB() {
     ReplicaFixture follower = ReplicaFixture.follower(log(1, 1));
     follower.receive(B, append(1, at(2, 1), 2));

@@ -297,6 +297,9 @@ public final class Samples {
         "ClientRequest-index",
         new ClientRequest(9, GROUP, ClientRequest.Kind.READ_INDEX, Bytes.EMPTY));
     items.put(
+        "ClientRequest-index-watched",
+        new ClientRequest(9, GROUP, ClientRequest.Kind.READ_INDEX, Bytes.wrap(new byte[] {1})));
+    items.put(
         "ClientRequest-members",
         new ClientRequest(9, GROUP, ClientRequest.Kind.CHANGE_MEMBERS, bytes("node-2 ")));
     items.put(

@@ -12,6 +12,7 @@ import java.util.random.RandomGenerator;
  */
 final class LocalFaults {
   private static final int STEPS_BETWEEN_REPORTS = 20;
+  private static final int STEPS_BETWEEN_WATCHES = 500;
   private static final int STEPS_BETWEEN_PERMITS = 10;
   private static final int STEPS_BETWEEN_STOPS = 80;
 
@@ -19,10 +20,12 @@ final class LocalFaults {
   private final RandomGenerator random;
   private final boolean mayLoseStates;
   private final RandomGenerator sizes;
+  private final RandomGenerator watches;
   private final boolean hasLargeStates;
 
   LocalFaults(RaftScenario scenario, List<RaftNode> nodes) {
     this.nodes = nodes;
+    this.watches = scenario.seed().stream("watched followers");
     this.sizes = scenario.seed().stream("large states");
     this.hasLargeStates = sizes.nextInt(3) == 0;
     this.random = scenario.seed().stream("local faults");
@@ -41,6 +44,10 @@ final class LocalFaults {
     if (random.nextInt(STEPS_BETWEEN_REPORTS) == 0) {
       Optional<NodeId> hint = random.nextBoolean() ? Optional.of(any().id()) : Optional.empty();
       any().deliver(new RaftInput.RequestRefused(any().id(), hint));
+    }
+    if (watches.nextInt(STEPS_BETWEEN_WATCHES) == 0) {
+      NodeId watched = nodes.get(watches.nextInt(nodes.size())).id();
+      nodes.forEach(node -> node.deliver(new RaftInput.FollowerWatched(watched)));
     }
     if (random.nextInt(STEPS_BETWEEN_PERMITS) == 0) {
       any().allowCatchUp(random.nextBoolean());

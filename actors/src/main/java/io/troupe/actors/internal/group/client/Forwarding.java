@@ -103,7 +103,7 @@ public final class Forwarding {
     return switch (request) {
       case Request.Write write -> write.command();
       case Request.Read read -> Bytes.wrap(queries.encode(read.query()));
-      case Request.ReadIndex _ -> Bytes.EMPTY;
+      case Request.ReadIndex index -> index.encoded();
       case Request.Change change -> change.encoded();
     };
   }

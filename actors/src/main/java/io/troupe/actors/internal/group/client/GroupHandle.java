@@ -201,6 +201,11 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   }
 
   @Override
+  public void setWatched(boolean isWatched) {
+    users.setWatched(isWatched);
+  }
+
+  @Override
   public void beforeHandOver(LeaderUser user) {
     users.add(requireNonNull(user, "user"));
   }
@@ -286,7 +291,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
           }
           CompletableFuture<Members> told = new CompletableFuture<>();
           callers.tell(
-              new Request.ReadIndex(new MembersReply(id(), told), surroundings.nanoTime()));
+              new Request.ReadIndex(new MembersReply(id(), told), surroundings.nanoTime(), /* isWatched= */ false));
           return told;
         });
   }

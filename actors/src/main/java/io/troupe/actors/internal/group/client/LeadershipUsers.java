@@ -30,6 +30,8 @@ public final class LeadershipUsers {
   private volatile Supplier<List<NodeId>> successors = List::of;
   private volatile Leadership leadership = new Leadership(0, Optional.empty());
 
+  private volatile boolean isWatched;
+
   LeadershipUsers(GroupId group) {
     this.group = group;
   }
@@ -43,6 +45,15 @@ public final class LeadershipUsers {
   synchronized void add(LeaderUser user) {
     users.add(user);
     changes.incrementAndGet();
+  }
+
+  void setWatched(boolean now) {
+    isWatched = now;
+  }
+
+  /** Returns whether code on this node waits to hear of the leader's commits. */
+  public boolean isWatched() {
+    return isWatched;
   }
 
   void preferSuccessors(Supplier<List<NodeId>> preferred) {

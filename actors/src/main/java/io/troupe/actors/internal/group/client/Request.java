@@ -94,8 +94,21 @@ public sealed interface Request extends ClientCommand {
    * Say how far the group has committed, and who its members are; the reply is the members,
    * encoded, or empty while they change. A state that holds everything up to its index answers
    * reads that were asked before.
+   *
+   * @param isWatched whether the replica that asks is to hear of commits at once, see {@link
+   *     RaftInput.FollowerWatched}
    */
-  record ReadIndex(ReplyTo replyTo, long askedNanos) implements Request {
+  record ReadIndex(ReplyTo replyTo, long askedNanos, boolean isWatched) implements Request {
+    /** The content of a request of a watched replica. Earlier releases ignore the content. */
+    private static final Bytes WATCHED = Bytes.wrap(new byte[] {1});
+
+    static ReadIndex decode(Bytes content, ReplyTo replyTo, long askedNanos) {
+      return new ReadIndex(replyTo, askedNanos, content.equals(WATCHED));
+    }
+
+    Bytes encoded() {
+      return isWatched ? WATCHED : Bytes.EMPTY;
+    }
     @Override
     public int sizeBytes() {
       return 0;

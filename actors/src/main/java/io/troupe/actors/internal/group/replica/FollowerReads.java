@@ -56,7 +56,7 @@ final class FollowerReads {
     if (!gathered.isEmpty()) {
       long oldest = gathered.getFirst().askedNanos();
       Batch batch = new Batch(takeGathered(), context.now());
-      router.forward(new Request.ReadIndex(batch, oldest), leader);
+      router.forward(new Request.ReadIndex(batch, oldest, /* isWatched= */ false), leader);
     }
   }
 

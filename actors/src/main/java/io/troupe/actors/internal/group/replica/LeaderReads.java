@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.group.replica;
+import io.troupe.actors.internal.group.client.RemoteReply;
 
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.internal.group.GroupContext;
@@ -73,6 +74,9 @@ final class LeaderReads {
   /** Queues a {@link Request.Read} or a {@link Request.ReadIndex}. */
   void add(Request read) {
     queued.reads.add(read);
+    if (read instanceof Request.ReadIndex(RemoteReply from, _, boolean isWatched) && isWatched) {
+      step.accept(new RaftInput.FollowerWatched(from.forwarder().node()));
+    }
   }
 
   void add(ClientCommand.ConfirmLeader confirm) {

@@ -60,6 +60,7 @@ final class Replica {
   private final MembersChange membersChange;
   private final HandOver handOver;
   private final RecentState recent;
+  private final WatchNotice watchNotice;
   private final LeaderReads reads;
   private final ReplicaOutputs outputs;
   private final Role follower;
@@ -105,6 +106,7 @@ final class Replica {
     this.handOver = new HandOver(context, raft, step, users, self);
 
     this.recent = new RecentState(data.machine());
+    this.watchNotice = new WatchNotice(context, raft, router);
     FollowerReads followerReads = new FollowerReads(context, raft, router, data.machine(), recent);
     this.reads = new LeaderReads(context, self, peers, raft, step, router, data.machine(), recent);
     LeaderWrites writes =
@@ -194,6 +196,12 @@ final class Replica {
     raft.setMachineFull(data.log().hasNoRoomFor(data.machine().framesToApply()));
     if (!(message.message() instanceof RaftMessage.TimeoutNow && data.machine().isUnfitToLead())) {
       progress(new RaftInput.Received(message.from(), message.header(), message.message()));
+    }
+    if (users.isWatched() && message.message() instanceof RaftMessage.AppendEntries append) {
+      data.machine().applyDeferred();
+      if (!append.frames().isEmpty()) {
+        watchNotice.sendIfDue();
+      }
     }
   }
 
@@ -309,6 +317,7 @@ final class Replica {
           RaftInput.ChangeMembers _,
           RaftInput.GoOnAlone _,
           RaftInput.CopyPermitted _,
+          RaftInput.FollowerWatched _,
           RaftInput.RequestUnanswered _,
           RaftInput.RequestRefused _ -> {}
     }

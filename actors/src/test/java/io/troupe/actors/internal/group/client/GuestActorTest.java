@@ -111,7 +111,7 @@ class GuestActorTest {
 
   @Test
   void a_leader_that_is_silent_is_not_asked_again_because_others_still_name_it() {
-    guest.run(new Request.ReadIndex(new Nobody(), clock.nanoTime()));
+    guest.run(new Request.ReadIndex(new Nobody(), clock.nanoTime(), false));
     answer(sent(), notLeader(C));
     assertThat(sent().to()).isEqualTo(C);
 
@@ -141,7 +141,7 @@ class GuestActorTest {
   void a_group_that_has_moved_is_found_through_any_other_node() {
     NodeId other = new NodeId("other");
     peers.set(other, true);
-    guest.run(new Request.ReadIndex(new Nobody(), clock.nanoTime()));
+    guest.run(new Request.ReadIndex(new Nobody(), clock.nanoTime(), false));
 
     for (NodeId voter : List.of(A, B, C)) {
       GatewayCommand.Send asked = sent();

@@ -140,6 +140,9 @@ final class WarmUpGroup implements HostedGroup<Command, Query, Reply> {
   // The rest follows from having no replica, and no other member.
 
   @Override
+  public void setWatched(boolean isWatched) {}
+
+  @Override
   public void beforeHandOver(LeaderUser user) {}
 
   @Override

@@ -101,6 +101,7 @@ final class ChangeFeed {
         changedTo = Math.max(changedTo, passed);
         cursors.add(this);
         shard.link().watch(ChangeFeed.this::onChanges);
+        shard.group().setWatched(true);
         if (isRefreshing) {
           return;
         }
@@ -114,6 +115,7 @@ final class ChangeFeed {
         cursors.remove(this);
         if (cursors.isEmpty()) {
           shard.link().watch(null);
+          shard.group().setWatched(false);
         }
       }
     }
