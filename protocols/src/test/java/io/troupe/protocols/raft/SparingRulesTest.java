@@ -32,6 +32,7 @@ class SparingRulesTest {
     made.replica.spareFollowers(INTERVAL, latencies);
     made.tickAfterMs(20); // to a whole multiple of the interval
     made.propose(1, "first");
+    made.on(new RaftInput.PeerReachable(C)); // sends the frame, if it was held back
     made.sync();
     made.pass(1);
     made.accept(B, made.last().index());
