@@ -61,7 +61,7 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
 
   /**
    * Says whether somebody waits for what this node's replica applies, as a live query does. A
-   * watched follower hears of commits and applies them at once. Others may be 100 ms late, and hear
+   * watched follower gets frames and hears of commits at once. Others may be 100 ms late, and hear
    * of a lone commit only with the next heartbeat.
    */
   void setWatched(boolean isWatched);

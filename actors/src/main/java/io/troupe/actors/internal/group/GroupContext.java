@@ -1,5 +1,4 @@
 package io.troupe.actors.internal.group;
-import java.time.Duration;
 
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
@@ -8,14 +7,6 @@ import io.troupe.protocols.NodeId;
 /** One group as one node sees it: its name, its settings, and the node's clock. */
 public record GroupContext(
     GroupId group, NodeId self, ReplicaSettings settings, Surroundings surroundings) {
-  /** With a tick or two of Pekko's scheduler, this is up to 100 ms. */
-  private static final Duration FOLLOWER_INTERVAL = Duration.ofMillis(80);
-
-  /** Returns how often a spared follower gets its frames, and how often followers apply theirs. */
-  public long followerIntervalNanos() {
-    return surroundings.batchInterval(FOLLOWER_INTERVAL).toNanos();
-  }
-
   /** Returns the time of the node's monotonic clock, in nanoseconds. */
   public long now() {
     return surroundings.nanoTime();

@@ -26,7 +26,6 @@ public final class ReplicaMachine {
   private final ActorRef<MachineCommand> actor;
   private final MachineBacklog backlog;
   private final boolean isOnDisk;
-  private final DeferredFrames deferred;
   private boolean isDestroyed;
   private int restores;
 
@@ -39,7 +38,6 @@ public final class ReplicaMachine {
     this.context = context;
     this.actor = actor;
     this.backlog = backlog;
-    this.deferred = new DeferredFrames(context.followerIntervalNanos());
   }
 
   /** Starts the actor as a child of {@code replica}, which must pass its snapshot commands on. */
@@ -65,47 +63,12 @@ public final class ReplicaMachine {
 
   /** Has committed frames applied; {@code waiting} holds the clients of some of them. */
   public void apply(List<Frame> frames, List<MachineCommand.Waiting> waiting) {
-    applyDeferred();
-    give(frames, waiting);
-  }
-
-  /** Has committed frames applied by {@link #dueNanos}, and before all work that is given later. */
-  public void applyLater(List<Frame> frames) {
-    deferred.add(frames, context.now());
-    applyIfDue();
-  }
-
-  /** Returns when {@link #applyIfDue} must be called; {@link Long#MAX_VALUE} for never. */
-  public long dueNanos() {
-    return deferred.dueNanos();
-  }
-
-  public void applyIfDue() {
-    if (context.now() >= deferred.dueNanos()) {
-      applyDeferred();
-    }
-  }
-
-  /** Has the frames of {@link #applyLater} applied now. */
-  public void applyDeferred() {
-    if (!deferred.isEmpty()) {
-      give(deferred.takeAll(), List.of());
-    }
-  }
-
-  private void give(List<Frame> frames, List<MachineCommand.Waiting> waiting) {
     backlog.given(context.now(), frames.size());
     actor.tell(new MachineCommand.Apply(frames, waiting));
   }
 
-  private void tellInOrder(MachineCommand command) {
-    applyDeferred();
-    actor.tell(command);
-  }
-
   /** Has queries answered, after all that was given before. */
   public void query(List<MachineCommand.Question> questions) {
-    applyDeferred();
     backlog.given(context.now(), 0);
     actor.tell(new MachineCommand.Query(questions));
   }
@@ -117,7 +80,7 @@ public final class ReplicaMachine {
 
   /** Returns whether all work is done. */
   public boolean isIdle() {
-    return backlog.isEmpty() && deferred.isEmpty();
+    return backlog.isEmpty();
   }
 
   /** Returns whether more work would be done soon. */
@@ -140,12 +103,12 @@ public final class ReplicaMachine {
   }
 
   public void takeSnapshot(LogPosition position) {
-    tellInOrder(new MachineCommand.TakeSnapshot(position));
+    actor.tell(new MachineCommand.TakeSnapshot(position));
   }
 
   public void restore(LogPosition position) {
     restores++;
-    tellInOrder(new MachineCommand.Restore(position));
+    actor.tell(new MachineCommand.Restore(position));
   }
 
   /** Takes a {@link MachineReply.Restored}. */
@@ -170,14 +133,14 @@ public final class ReplicaMachine {
 
   /** Has files deleted, once the machine has done all that it was given before. */
   public void prune(SnapshotCommand.Prune what) {
-    tellInOrder(new MachineCommand.Compacted(what));
+    actor.tell(new MachineCommand.Compacted(what));
   }
 
   /** Has the state deleted, once. */
   public void destroy() {
     if (!isDestroyed) {
       isDestroyed = true;
-      tellInOrder(new MachineCommand.Destroy());
+      actor.tell(new MachineCommand.Destroy());
     }
   }
 

@@ -197,11 +197,8 @@ final class Replica {
     if (!(message.message() instanceof RaftMessage.TimeoutNow && data.machine().isUnfitToLead())) {
       progress(new RaftInput.Received(message.from(), message.header(), message.message()));
     }
-    if (users.isWatched() && message.message() instanceof RaftMessage.AppendEntries append) {
-      data.machine().applyDeferred();
-      if (!append.frames().isEmpty()) {
-        watchNotice.sendIfDue();
-      }
+    if (users.isWatched() && message.message() instanceof RaftMessage.AppendEntries append && !append.frames().isEmpty()) {
+      watchNotice.sendIfDue();
     }
   }
 
@@ -384,7 +381,6 @@ final class Replica {
 
   private void tick() {
     timer.onTick();
-    data.machine().applyIfDue();
     long now = context.now();
     handOver.expire(now);
     router.expire(now);
@@ -430,8 +426,7 @@ final class Replica {
 
   private void setAlarm() {
     long delay = timer.electionDelayNanos() + unfitDelayNanos();
-    long others = Math.min(handOver.dueNanos(), data.machine().dueNanos());
-    timer.wakeBy(Math.min(raft.wakeAtNanos() + delay, others));
+    timer.wakeBy(Math.min(raft.wakeAtNanos() + delay, handOver.dueNanos()));
     if (router.isBusy()) {
       timer.wakeSoon();
     }

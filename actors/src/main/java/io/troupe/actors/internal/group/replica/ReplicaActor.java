@@ -1,4 +1,5 @@
 package io.troupe.actors.internal.group.replica;
+import java.time.Duration;
 
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.BrokenReplicaException;
@@ -44,6 +45,9 @@ import org.slf4j.LoggerFactory;
 public final class ReplicaActor {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaActor.class);
   private static final String RECOVERING = "the replica is still reading its log";
+
+  /** How often a spared follower gets frames. With the ticks of Pekko's scheduler, up to 100 ms. */
+  private static final Duration SPARE_INTERVAL = Duration.ofMillis(80);
 
   /** Room in the stash beyond this node's requests. */
   private static final int EXTRA_STASHED = 1024;
@@ -203,7 +207,8 @@ public final class ReplicaActor {
             setup.promises(),
             data.catchUp());
     raft.beginOnlyWith(setup.beginPermit());
-    raft.spareFollowers(context.followerIntervalNanos(), setup.node().latencies());
+    Duration spareInterval = context.surroundings().batchInterval(SPARE_INTERVAL);
+    raft.spareFollowers(spareInterval.toNanos(), setup.node().latencies());
     long earlier = Math.max(recovered.state().incarnation(), firstLogName);
     long incarnation = setup.incarnations().next(context.group(), earlier);
     OldCopyGuard guard = new OldCopyGuard(setup.staleDisks(), context.group(), raft, firstLogName);

@@ -1,5 +1,4 @@
 package io.troupe.actors.internal.group.replica;
-import io.troupe.actors.internal.group.machine.MachineCommand;
 
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
@@ -156,12 +155,7 @@ final class ReplicaOutputs {
 
   private void onApply(Output.Apply output) {
     data.catchUp().onApply();
-    List<MachineCommand.Waiting> waiting = writes.takeCommitted(output.frames());
-    if (waiting.isEmpty() && raft.role() == RoleKind.FOLLOWER) {
-      data.machine().applyLater(output.frames());
-    } else {
-      data.machine().apply(output.frames(), waiting);
-    }
+    data.machine().apply(output.frames(), writes.takeCommitted(output.frames()));
   }
 
   private void onRestoreSnapshot(Output.RestoreSnapshot output) {
@@ -205,7 +199,6 @@ final class ReplicaOutputs {
   }
 
   private void onRoleChanged(Output.RoleChanged output) {
-    data.machine().applyDeferred();
     boolean isLeader = output.role() == RoleKind.LEADER;
     if (wasLeader && !isLeader) {
       copies.endAll();

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Followers get and apply their frames in batches, and nobody who waits notices that. */
+/** One follower gets its frames in batches, and nobody who waits notices that. */
 @Steps.Given(settings = "troupe.sharding.shards = 7")
-class FollowerBatchesTest extends StoreSteps {
+class SparedFollowerTest extends StoreSteps {
   private static final int LEADER = 0;
   private static final long MILLI = 1_000_000;
   private static final String TAG = "red";
@@ -74,18 +74,17 @@ class FollowerBatchesTest extends StoreSteps {
     assertThat(latencies.getLast()).isLessThan(4 * usual);
   }
 
-  @Test
-  void followers_apply_all_frames_although_nobody_reads_there() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void a_follower_gets_the_last_frame_of_a_load_although_no_further_one_comes(int follower) {
     writeAtLeader(50);
     Shard shard = ledShards().getFirst();
-    List<Long> applied = new ArrayList<>();
-    world.shardsAt(1).get(shard.number()).link().watch(changes -> applied.add(changes.getTo()));
+    long index = world.get(shard.group().status()).lastIndex();
 
-    write(shard);
-    long offset = world.get(shard.passedOffset());
-    world.pass(Duration.ofMillis(600));
+    world.pass(Duration.ofMillis(85));
 
-    assertThat(applied).isNotEmpty().last().matches(to -> to > offset - 7);
+    Shard there = world.shardsAt(follower).get(shard.number());
+    assertThat(world.get(there.group().status()).lastIndex()).isGreaterThanOrEqualTo(index);
   }
 
   @Test
