@@ -1,4 +1,6 @@
 package io.troupe.bench;
+import io.troupe.bench.events.ColdBenchmark;
+import io.troupe.bench.events.RatiosBenchmark;
 
 import io.troupe.bench.entity.BackupBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Command;
     description = "Benchmarks of Troupe beside its rivals.",
     mixinStandardHelpOptions = true,
     subcommands = {
-      PageBenchmark.class,
+      PageBenchmark.class, RatiosBenchmark.class,
       GroupBenchmark.class,
       JournalBenchmark.class,
       RingBenchmark.class,
@@ -35,7 +37,7 @@ import picocli.CommandLine.Command;
       RestartBenchmark.class,
       LatencyBenchmark.class,
       EventsBenchmark.class,
-      TripsBenchmark.class,
+      TripsBenchmark.class, ColdBenchmark.class,
       BusyBenchmark.class,
       SizeBenchmark.class,
       OnceBenchmark.class,

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
     name = "page",
     description = {
       "Makes the tables and the plot of docs/reference/performance.md, with PostgreSQL or Cluster",
-      "Sharding beside each figure. Takes under an hour on a quiet machine with two cores.",
+      "Sharding beside each figure. Takes about an hour on a quiet machine with two cores.",
       "Needs Linux, 20 GB of disk, and Debian's package postgresql."
     })
 final class PageBenchmark extends NodesBenchmark {
@@ -43,7 +43,7 @@ final class PageBenchmark extends NodesBenchmark {
   private Path plot = Release.CHECKOUT.resolve("bench/target/latency.svg");
 
   PageBenchmark() {
-    super(/* seconds= */ 8, /* warmupSeconds= */ 240, /* rounds= */ 3);
+    super(/* seconds= */ 8, /* warmupSeconds= */ 600, /* rounds= */ 3);
   }
 
   @Override

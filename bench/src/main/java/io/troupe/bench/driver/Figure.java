@@ -12,7 +12,7 @@ public enum Figure {
   P99_MILLIS("p99 ms", "%.2f"),
   P999_MILLIS("p99.9 ms", "%.2f"),
   MAX_MILLIS("max ms", "%.1f"),
-  /** CPU time of all nodes, their callers and their database, for each event. */
+  /** CPU time of all nodes, their callers and their database, for each event. In a contest, without that of the compilers. */
   CPU_MICROS("us CPU each", "%.1f"),
   /** CPU time of the proxies that delay the network, for each event. */
   PROXY_MICROS("us of proxies", "%.1f"),
@@ -34,8 +34,20 @@ public enum Figure {
   OTHERS_PERCENT("% CPU of others", "%.0f"),
   /** The time in which the JVM compiled: much of it means that the code was not warm. */
   COMPILING_PERCENT("% compiling", "%.0f"),
-  /** The CPU time of the JVMs' compilers, as a share of all cores. */
-  COMPILER_CPU_PERCENT("% CPU of compilers", "%.1f"),
+  /** The CPU time of the JVMs' compilers, as a share of that of their contestant. */
+  COMPILER_SHARE("compilers' share, %", "%.1f"),
+  /** The CPU time of the JVMs' compilers. */
+  COMPILER_SECONDS("s CPU of compilers", "%.1f"),
+  /** Answers that are not what the request must get. */
+  WRONG("wrong", "%,.0f"),
+  /** Requests that were sent and not refused, and have had no answer in time. */
+  MISSING("missing", "%,.0f"),
+  /** Requests that were refused at once, or were not sent as too many were under way. */
+  REFUSED("refused", "%,.0f"),
+  /** The events that a store has acknowledged since it began. */
+  STORED("events before", "%,.0f"),
+  /** The terms that the shards have begun. */
+  ELECTIONS("elections", "%,.0f"),
   /** Requests that were refused, or of which nobody knows. */
   TROUBLED("refused or unknown", "%,.0f"),
   /** The time until all groups had a leader. */

@@ -29,6 +29,10 @@ public final class Sample {
     return new Sample(DoubleStream.of(sorted).map(value -> 1 / value));
   }
 
+  public double sum() {
+    return DoubleStream.of(sorted).sum();
+  }
+
   /** Returns the value in the middle, or the mean of the two in the middle. */
   public double median() {
     return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;

@@ -1,10 +1,8 @@
 package io.troupe.bench.events;
 
-import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -13,8 +11,9 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
-/** An entity that stores each posting as an event of 500 bytes with a tag, and counts them. */
+/** An entity that stores each {@link Order} as a JSON event with a tag, and counts them. */
 final class Account extends EventSourcedBehavior<Account.Command, Account.Posted, Account.State> {
+
   static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "Account");
 
   /** The same entity, to which Troupe delivers under the leader's lease. */
@@ -24,23 +23,18 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
 
   private static final int TAGS = 10;
 
-  /** With the other fields, an event has 500 bytes. */
-  private static final int TEXT_LENGTH = 469;
-
-  /** Texts are pieces of this one, so they can be checked, and cannot be compressed away. */
-  private static final String TEXTS = randomText(4 << 20);
-
   /** Marks what Jackson writes as CBOR. */
   interface Cbor {}
 
+  /** Marks what Jackson writes as JSON. */
+  interface Json {}
+
   sealed interface Command extends Cbor {}
 
-  record Post(int textId, String text, ActorRef<Reply> replyTo) implements Command {
-    static Post random(ActorRef<Reply> replyTo) {
-      int textId = ThreadLocalRandom.current().nextInt(TEXTS.length() - TEXT_LENGTH);
-      return new Post(textId, TEXTS.substring(textId, textId + TEXT_LENGTH), replyTo);
-    }
-  }
+  record Post(int id, Order order, ActorRef<Reply> replyTo) implements Command {}
+
+  /** Stores the orders with these ids in one write. */
+  record PostAll(List<Integer> ids, ActorRef<Reply> replyTo) implements Command {}
 
   /** Stores what the entity lacks of so many events, in one write, and stops it. Safe to repeat. */
   record Fill(int events, ActorRef<Reply> replyTo) implements Command {}
@@ -49,25 +43,28 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
 
   record Stop(ActorRef<Reply> replyTo) implements Command {}
 
-  /** The number of postings, and the index of the node that runs the entity. */
-  record Reply(long count, int node) implements Cbor {}
+  /**
+   * @param count of the entity's events
+   * @param lastId of the order in the last event
+   * @param node the index of the node that runs the entity
+   */
+  record Reply(String entityId, long count, int lastId, int node) implements Cbor {}
 
-  record Posted(long number, int textId, String text) implements Cbor {
-    static Posted random(long number) {
-      int textId = ThreadLocalRandom.current().nextInt(TEXTS.length() - TEXT_LENGTH);
-      return new Posted(number, textId, TEXTS.substring(textId, textId + TEXT_LENGTH));
-    }
-
+  record Posted(long number, int id, Order order) implements Json {
     boolean isIntact() {
-      return text.length() == TEXT_LENGTH && TEXTS.startsWith(text, textId);
+      return Order.of(id).equals(order);
     }
   }
 
-  record State(long count, String lastText) implements Cbor {}
+  /**
+   * @param last the last order, or none
+   */
+  record State(long count, int lastId, List<Order> last) implements Json {}
 
   private final int node;
   private final boolean hasSnapshots;
   private final int hash;
+  private final String entityId;
   private final Set<String> tags;
 
   Account(PersistenceId id, int node, boolean hasSnapshots) {
@@ -75,6 +72,7 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
     this.node = node;
     this.hasSnapshots = hasSnapshots;
     this.hash = hashOf(id);
+    this.entityId = id.entityId();
     this.tags = Set.of(tagOf(id));
   }
 
@@ -83,10 +81,12 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   }
 
   static String tagOf(PersistenceId id) {
-    return Past.tagOf(id.entityId()).orElseGet(() -> tag(hashOf(id) % TAGS));
+    return Past.tagOf(id.entityId())
+        .or(() -> LiveQuery.tagOf(id.entityId()))
+        .orElseGet(() -> tag(hashOf(id) % TAGS));
   }
 
-  /** Returns the tags of all entities but those of the {@link Past}. */
+  /** Returns the tags of all entities but those of the {@link Past} and of a {@link LiveQuery}. */
   static List<String> allTags() {
     return IntStream.range(0, TAGS).mapToObj(Account::tag).toList();
   }
@@ -95,52 +95,42 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
     return "accounts-" + number;
   }
 
-  private static String randomText(int bytes) {
-    byte[] random = new byte[bytes];
-    new Random(1).nextBytes(random);
-    return Base64.getEncoder().encodeToString(random);
-  }
-
   @Override
   public State emptyState() {
-    return new State(0, "");
+    return new State(0, 0, List.of());
   }
 
   @Override
   public CommandHandler<Command, Posted, State> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(
-            Post.class,
-            (state, post) ->
-                Effect()
-                    .persist(new Posted(state.count() + 1, post.textId(), post.text()))
-                    .thenReply(post.replyTo(), this::reply))
-        .onCommand(
-            Fill.class,
-            (state, post) ->
-                Effect()
-                    .persist(events(state, post.events() - (int) state.count()))
-                    .thenStop()
-                    .thenReply(post.replyTo(), this::reply))
-        .onCommand(Get.class, (state, get) -> Effect().reply(get.replyTo(), reply(state)))
-        .onCommand(Stop.class, stop -> Effect().stop().thenReply(stop.replyTo(), this::reply))
-        .build();
+    return (state, command) ->
+        switch (command) {
+          case Post(int id, Order order, ActorRef<Reply> replyTo) ->
+              Effect().persist(new Posted(state.count() + 1, id, order)).thenReply(replyTo, this::reply);
+          case PostAll(List<Integer> ids, ActorRef<Reply> replyTo) ->
+              Effect().persist(events(state, ids)).thenReply(replyTo, this::reply);
+          case Fill(int events, ActorRef<Reply> replyTo) ->
+              Effect()
+                  .persist(events(state, Order.randomIds(Math.max(0, events - (int) state.count()))))
+                  .thenStop()
+                  .thenReply(replyTo, this::reply);
+          case Get(ActorRef<Reply> replyTo) -> Effect().reply(replyTo, reply(state));
+          case Stop(ActorRef<Reply> replyTo) -> Effect().stop().thenReply(replyTo, this::reply);
+        };
   }
 
-  private static List<Posted> events(State state, int count) {
-    return IntStream.rangeClosed(1, count)
-        .mapToObj(next -> Posted.random(state.count() + next))
+  private static List<Posted> events(State state, List<Integer> ids) {
+    return IntStream.range(0, ids.size())
+        .mapToObj(i -> new Posted(state.count() + i + 1, ids.get(i), Order.of(ids.get(i))))
         .toList();
   }
 
   private Reply reply(State state) {
-    return new Reply(state.count(), node);
+    return new Reply(entityId, state.count(), state.lastId(), node);
   }
 
   @Override
   public EventHandler<State, Posted> eventHandler() {
-    return (state, posted) -> new State(posted.number(), posted.text());
+    return (state, posted) -> new State(state.count() + 1, posted.id(), List.of(posted.order()));
   }
 
   @Override

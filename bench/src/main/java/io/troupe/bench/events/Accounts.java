@@ -1,4 +1,6 @@
 package io.troupe.bench.events;
+import java.util.function.Predicate;
+import java.util.List;
 
 import io.troupe.bench.events.Account.Command;
 import io.troupe.bench.events.Account.Posted;
@@ -17,9 +19,12 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
 
-/** Numbered entities of one type, with a record of what each was sent and has acknowledged. */
+/**
+ * Numbered entities of one type, with a record of what each was sent and has acknowledged. An answer
+ * must come from the entity that was asked, and count all events that this JVM had heard of before.
+ */
 final class Accounts {
-  private static final Duration ASK_TIMEOUT = Duration.ofSeconds(20);
+  static final Duration ASK_TIMEOUT = Duration.ofSeconds(20);
 
   /** The requests under way at a time outside of a measurement. */
   private static final int PARALLELISM = 32;
@@ -29,6 +34,9 @@ final class Accounts {
   private final String prefix;
   private final AtomicIntegerArray sent;
   private final AtomicIntegerArray acknowledged;
+
+  /** The highest count in each entity's answers. */
+  private final AtomicIntegerArray heard;
 
   /** The node at which each entity was last seen. */
   private final byte[] homes;
@@ -40,17 +48,40 @@ final class Accounts {
     this.prefix = prefix + "-";
     this.sent = new AtomicIntegerArray(capacity);
     this.acknowledged = new AtomicIntegerArray(capacity);
-    this.homes = new byte[capacity];
+    this.heard = new AtomicIntegerArray(capacity);
+this.homes = new byte[capacity];
   }
 
   /** Has an entity store an event, asked at the given node. */
   CompletionStage<Reply> post(int entity, int node) {
-    sent.incrementAndGet(entity);
-    return ask(entity, node, Account.Post::random)
+    int id = Order.randomId();
+    return write(entity, node, 1, id, replyTo -> new Account.Post(id, Order.of(id), replyTo));
+  }
+
+  /** Has an entity store the orders with these ids in one write. */
+  CompletionStage<Reply> postAll(int entity, int node, List<Integer> ids) {
+    return write(entity, node, ids.size(), ids.getLast(), replyTo -> new Account.PostAll(ids, replyTo));
+  }
+
+  private CompletionStage<Reply> write(
+      int entity, int node, int events, int lastId, Function<ActorRef<Reply>, Command> command) {
+    sent.addAndGet(entity, events);
+    return askAndCheck(entity, node, events, command, reply -> reply.lastId() == lastId);
+  }
+
+  private CompletionStage<Reply> askAndCheck(
+      int entity, int node, int events, Function<ActorRef<Reply>, Command> command, Predicate<Reply> isRight) {
+    int least = heard.get(entity) + events;
+    return nodes
+        .answers()
+        .check(
+            ask(entity, node, command),
+            events,
+            reply -> reply.entityId().equals(prefix + entity) && reply.count() >= least && isRight.test(reply))
         .thenApplyAsync(
             reply -> {
-              acknowledged.incrementAndGet(entity);
-
+              acknowledged.addAndGet(entity, events);
+              heard.accumulateAndGet(entity, (int) reply.count(), Math::max);
               return reply;
             },
             Runnable::run);
@@ -58,12 +89,17 @@ final class Accounts {
 
   /** Asks an entity for what it has in memory. */
   CompletionStage<Reply> get(int entity, int node) {
-    return ask(entity, node, Account.Get::new);
+    return askAndCheck(entity, node, 0, Account.Get::new, _ -> true);
   }
 
   /** Asks an entity for its state, and has it leave memory again. */
   CompletionStage<Reply> wake(int entity) {
-    return ask(entity, 0, Account.Stop::new);
+    return askAndCheck(entity, 0, 0, Account.Stop::new, _ -> true);
+  }
+
+  /** Does the same for an entity that must have so many events. */
+  CompletionStage<Reply> wake(int entity, int events) {
+    return askAndCheck(entity, 0, 0, Account.Stop::new, reply -> reply.count() == events);
   }
 
   /** Returns the node that ran an entity when {@link #start} asked it. */
@@ -91,7 +127,8 @@ final class Accounts {
         nodes.system(0),
         entities,
         Requests.WRITERS,
-        entity -> askPatiently(entity, replyTo -> new Account.Fill(events, replyTo)));
+        entity -> askPatiently(entity, replyTo -> new Account.Fill(events, replyTo))
+    .thenRun(() -> nodes.answers().noteStored(events)));
   }
 
   /** Has entities leave memory. */

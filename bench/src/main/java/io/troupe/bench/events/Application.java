@@ -1,4 +1,7 @@
 package io.troupe.bench.events;
+import java.sql.SQLException;
+import java.sql.DriverManager;
+import java.sql.Connection;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -37,6 +40,7 @@ public final class Application implements AutoCloseable {
   private final Nodes nodes;
   private final List<ClusterSharding> shardings = new ArrayList<>();
   private final @Nullable Postgres database;
+private final Answers answers = new Answers();
 
   /** Starts one node, which has the index 0 here. The others and the database run elsewhere. */
   Application(Store store, int node, int port, String settings) {
@@ -110,12 +114,12 @@ public final class Application implements AutoCloseable {
               "troupe.data-dir = \"%s\", troupe.sharding.shards = %d"
                   .formatted(spec.directory(), deployment.shards());
           case POSTGRESQL ->
-              "pekko-persistence-jdbc.shared-databases.slick.db.url = \"%s\""
-                  .formatted(databaseUrl.orElseThrow() + "&reWriteBatchedInserts=true");
+              "%s = \"%s\"".formatted(Store.URL, databaseUrl.orElseThrow() + "&reWriteBatchedInserts=true");
           case NONE -> "pekko.cluster.sharding.number-of-shards = " + deployment.shards();
         };
     return """
-    pekko.actor { provider = cluster, serialization-bindings { "%s" = jackson-cbor } }
+    pekko.actor.provider = cluster
+    pekko.actor.serialization-bindings { "%s" = jackson-cbor, "%s" = jackson-json }
     pekko.cluster {
       seed-nodes = %s
       # Cluster Sharding waits for all nodes, and moves no shard: that would lose requests.
@@ -128,7 +132,7 @@ public final class Application implements AutoCloseable {
     %s
     """
         .formatted(
-            Account.Cbor.class.getName(),
+            Account.Cbor.class.getName(), Account.Json.class.getName(),
             spec.addresses(SYSTEM),
             spec.ports().size(),
             place,
@@ -148,6 +152,20 @@ public final class Application implements AutoCloseable {
       settings.append(key + " = " + others + "\n");
     }
     return settings.toString();
+  }
+
+  /** Opens a connection of its own to the nodes' database. */
+  Connection connect() throws SQLException {
+    return DriverManager.getConnection(system(0).settings().config().getString(Store.URL));
+  }
+
+  Store store() {
+    return store;
+  }
+
+  /** Returns the counts of the answers that the callers of this JVM have got. */
+  Answers answers() {
+    return answers;
   }
 
   String databaseUrl() {

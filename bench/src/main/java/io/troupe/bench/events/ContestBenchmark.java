@@ -37,6 +37,9 @@ abstract class ContestBenchmark extends NodesBenchmark {
     super(seconds, warmupSeconds, rounds);
   }
 
+  /** The compilers of three JVMs on two cores need minutes. */
+  static final double MAX_WARM_UP_SECONDS = 600;
+
   /** Starts the contestants and has them take their turns. Returns the command's own findings. */
   abstract String measure(Contest contest, List<Contestant> contestants)
       throws RunFailed, IOException;
@@ -57,6 +60,6 @@ abstract class ContestBenchmark extends NodesBenchmark {
     Contest contest = new Contest(entities, new Rounds(maxOthersPercent), rounds, roundTrip, forks);
     String findings =
         measure(contest, stores.stream().flatMap(store -> Contestant.of(store).stream()).toList());
-    return findings + contest.finish();
+    return contest.finish(findings);
   }
 }

@@ -1,4 +1,5 @@
 package io.troupe.bench.events;
+import java.util.Set;
 
 import static java.util.stream.Collectors.joining;
 
@@ -25,12 +26,20 @@ final class ContestReport {
           Figure.MAX_MILLIS,
           Figure.SECONDS,
           Figure.CPU_MICROS,
-          Figure.PROXY_MICROS,
-          Figure.CPU_PERCENT,
-          Figure.TROUBLED,
-          Figure.COMPILING_PERCENT,
-          Figure.COMPILER_CPU_PERCENT,
-          Figure.OTHERS_PERCENT);
+          Figure.HEAP_BYTES, Figure.PROXY_MICROS, Figure.CPU_PERCENT, Figure.WRONG, Figure.MISSING, Figure.REFUSED,
+Figure.STORED, Figure.COMPILING_PERCENT, Figure.COMPILER_SHARE, Figure.OTHERS_PERCENT);
+
+  /** A median would hide the failures and the slowest answer of a single turn. */
+  private static final Set<Figure> SUMMED = Set.of(Figure.WRONG, Figure.MISSING, Figure.REFUSED);
+
+  private final Table warmUps =
+      new Table()
+          .text("warm-up")
+          .column("s from the start", "%.0f")
+          .column(Figure.COMPILER_SECONDS.title(), "%.0f")
+          .column(Figure.COMPILER_SHARE.title(), "%.0f")
+          .column("events", "%,.0f")
+          .text("the compilers rest");
 
   private final Table figures = new Table().text("load").text("contestant");
   private final Table ratios =
@@ -79,9 +88,8 @@ final class ContestReport {
     List<Object> row = new ArrayList<>(List.of(entry.load(), entry.contestant().title()));
     for (Figure figure : FIGURES) {
       Sample sample = Sample.of(runs, figure);
-      // A median would hide the failures and the slowest answer of a single turn.
-      boolean isWorst = figure == Figure.TROUBLED || figure == Figure.MAX_MILLIS;
-      row.add(figure.show(isWorst ? sample.percentile(100) : sample.median()));
+      double usual = figure == Figure.MAX_MILLIS ? sample.percentile(100) : sample.median();
+      row.add(figure.show(SUMMED.contains(figure) ? sample.sum() : usual));
     }
     row.add(Sample.of(runs, Figure.COMPILING_PERCENT).median() < WARM_PERCENT ? "yes" : "no");
     figures.row(row.toArray());
@@ -89,13 +97,23 @@ final class ContestReport {
         entry.contestant(), Sample.of(runs, Figure.COMPILING_PERCENT).median(), Math::max);
   }
 
-  void addReadBack(Contestant contestant, MeasuredRun result) {
+  void addWarmUp(Contestant contestant, MeasuredRun run, boolean isWarm) {
+    warmUps.row(
+        contestant.title(), run.get(Figure.SECONDS), run.get(Figure.COMPILER_SECONDS), run.get(Figure.COMPILER_SHARE),
+        run.get(Figure.STORED), isWarm ? "yes" : "**no**: raise --warmup");
+  }
+
+  /** Takes the counts of the whole run, with its warm-up. */
+  void addReadBack(Contestant contestant, MeasuredRun result, MeasuredRun counts) {
     double compiling = mostCompiling.getOrDefault(contestant, 0.0);
     contestants.append(
-        "- %s: %s events read back. Its JVMs %s. %s%n"
+        "- %s: %s wrong and %s missing answers%s. %s events read back. Its JVMs %s. %s%n"
             .formatted(
                 contestant.title(),
-                Figure.VERIFIED.show(result.get(Figure.VERIFIED)),
+                Figure.WRONG.show(counts.get(Figure.WRONG)),
+Figure.MISSING.show(counts.get(Figure.MISSING)),
+counts.settings().isEmpty() ? "" : " (" + counts.settings() + ")",
+Figure.VERIFIED.show(result.get(Figure.VERIFIED)),
                 compiling < WARM_PERCENT
                     ? "had finished compiling"
                     : "**were still compiling**: raise --warmup",
@@ -104,6 +122,6 @@ final class ContestReport {
 
   @Override
   public String toString() {
-    return figures + "\n" + ratios + "\n" + contestants;
+    return warmUps + "\n" + figures + "\n" + ratios + "\n" + contestants;
   }
 }

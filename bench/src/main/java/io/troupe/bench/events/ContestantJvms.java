@@ -1,4 +1,8 @@
 package io.troupe.bench.events;
+import java.util.ArrayList;
+import io.troupe.bench.driver.Sample;
+import java.util.stream.Collectors;
+import java.util.function.ToDoubleFunction;
 
 import io.troupe.bench.driver.ClosedLoop.Done;
 import io.troupe.bench.driver.ClusterSpec;
@@ -43,7 +47,7 @@ final class ContestantJvms implements AutoCloseable {
    * method from its queue because nobody has called it for 50 ms. Its threads stay, so that their
    * CPU time can be read.
    */
-  private static final List<String> WARM_UP_FLAGS =
+  static final List<String> WARM_UP_FLAGS =
       List.of(
           "-XX:CICompilerCount=3",
           "-XX:-UseDynamicNumberOfCompilerThreads",
@@ -55,13 +59,17 @@ final class ContestantJvms implements AutoCloseable {
   private final ForkedNodes nodes;
   private int pastEntities;
 
-  /** Starts all processes, and returns when an entity has answered each node. */
-  ContestantJvms(Contestant contestant, int entities, Duration roundTrip, ForkedJvm.Options forks)
+  /**
+   * Starts all processes, and returns when an entity has answered each node.
+   *
+   * @param flags of each JVM, which those of {@code forks} override
+   */
+  ContestantJvms(Contestant contestant, int entities, Duration roundTrip, ForkedJvm.Options forks, List<String> flags)
       throws RunFailed, IOException {
     Deployment deployment = contestant.deployment();
     this.store = deployment.store();
     this.network = new DelayedNetwork(roundTrip);
-    Path directory = Files.createDirectory(forks.scratch().resolve(contestant.title()));
+    Path directory = Files.createDirectories(forks.scratch().resolve(contestant.title()));
     this.database =
         store == Store.POSTGRESQL
             ? Optional.of(new Postgres(directory, deployment.standbys(), network::publish))
@@ -72,8 +80,7 @@ final class ContestantJvms implements AutoCloseable {
     this.nodes =
         new ForkedNodes(
             forks,
-            contestant.option(),
-            WARM_UP_FLAGS,
+            contestant.option(), flags,
             NodeMain.class,
             deployment.nodes(),
             node ->
@@ -114,9 +121,19 @@ final class ContestantJvms implements AutoCloseable {
     nodes.askAll(Step.FILL + " " + entities);
   }
 
-  /** Returns when the entities of a load are in memory. */
-  void prepare(Load.Kind kind) throws RunFailed, IOException {
-    nodes.askAll(Step.PREPARE + " " + kind);
+  /** Returns when the entities of a load are in memory, and all that it reads is stored. */
+  void prepare(Load load) throws RunFailed, IOException {
+    if (load.call().isPresent()) {
+      nodes.askAll(Step.START_CALLS.name());
+      nodes.ask(0, Step.PREPARE_CALL + " " + load.call().get());
+    } else {
+      nodes.askAll(Step.PREPARE + " " + load.kind());
+    }
+  }
+
+  /** Stores about so many more events. */
+  void age(long events) throws RunFailed, IOException {
+    nodes.askAll(Step.AGE + " " + events);
   }
 
   /**
@@ -126,15 +143,14 @@ final class ContestantJvms implements AutoCloseable {
    * @param restSeconds the longest wait for that, before and after the turn
    */
   MeasuredRun turn(Load load, double seconds, double restSeconds) throws RunFailed, IOException {
-    prepare(load.kind());
-    if (load.kind() == Load.Kind.BESIDE_A_REPLAY) {
+    prepare(load);
+    if (load.kind() == Load.Kind.BESIDE_A_REPLAY || load.kind() == Load.Kind.CALL) {
       // Autovacuum may not have seen the new rows yet, and a query would get a bad plan.
       database.ifPresent(server -> server.execute("analyze"));
     }
     awaitIdle(restSeconds);
 
-    double compiledBefore = compiledSeconds();
-    long compilersBefore = nodes.compilerCpuNanos();
+    MeasuredRun countsBefore = counts();
     Map<Long, Long> cpuBefore = cpuNanosByProcess();
     long networkBefore = network.cpuNanos();
     ResourceUse before = ResourceUse.now();
@@ -142,27 +158,58 @@ final class ContestantJvms implements AutoCloseable {
     awaitIdle(restSeconds);
     ResourceUse used = ResourceUse.now().minus(before);
     long own = cpuNanosSince(cpuBefore);
+    MeasuredRun counts = counts();
     if (done.operations() == 0) {
-      throw new RunFailed("all requests have failed: " + load);
+      throw new RunFailed("all requests have failed: " + load + "; " + counts.settings());
     }
+    ToDoubleFunction<Figure> added = figure -> counts.get(figure) - countsBefore.get(figure);
+    double compilers = added.applyAsDouble(Figure.COMPILER_SECONDS) * 1e9;
+    double wrong = added.applyAsDouble(Figure.WRONG);
+    double missing = added.applyAsDouble(Figure.MISSING);
     double coreNanos = Runtime.getRuntime().availableProcessors() * (double) used.wallNanos();
     long others = Math.max(0, used.machineNanos() - used.cpuNanos() - own);
     return MeasuredRun.of(done.operations(), done.latencies(), used, Map.of())
         .with(Figure.RATE, done.operations() * 1e9 / done.nanos())
-        .with(Figure.CPU_MICROS, own / 1e3 / done.operations())
+        .with(Figure.CPU_MICROS, (own - compilers) / 1e3 / done.operations())
+.with(Figure.HEAP_BYTES, added.applyAsDouble(Figure.HEAP_BYTES) / done.operations())
         .with(Figure.PROXY_MICROS, (network.cpuNanos() - networkBefore) / 1e3 / done.operations())
         .with(Figure.CPU_PERCENT, 100 * own / coreNanos)
         .with(Figure.OTHERS_PERCENT, 100 * others / coreNanos)
-        .with(Figure.COMPILING_PERCENT, (compiledSeconds() - compiledBefore) * 1e11 / done.nanos())
-        .with(
-            Figure.COMPILER_CPU_PERCENT,
-            100 * (nodes.compilerCpuNanos() - compilersBefore) / coreNanos)
+        .with(Figure.COMPILING_PERCENT, added.applyAsDouble(Figure.SECONDS) / size() * 1e11 / done.nanos())
+        .with(Figure.COMPILER_SHARE, 100 * compilers / own)
         .with(Figure.SECONDS, done.nanos() / 1e9)
-        .with(Figure.TROUBLED, done.failures());
+        .with(Figure.STORED, countsBefore.get(Figure.STORED))
+        .with(Figure.WRONG, wrong)
+        .with(Figure.MISSING, missing)
+        .with(Figure.REFUSED, done.failures() - wrong - missing);
+  }
+
+  /**
+   * Returns the sums of the nodes' counts since their start, with {@link Figure#COMPILER_SECONDS}.
+   * The text describes the first bad answers.
+   */
+  MeasuredRun counts() throws RunFailed, IOException {
+    Map<Figure, Double> sums = new HashMap<>();
+    List<MeasuredRun> all = nodes.askAll(Step.COUNTS.name());
+    all.forEach(node -> node.figures().forEach((figure, count) -> sums.merge(figure, count, Double::sum)));
+    String problems = all.stream().map(MeasuredRun::settings).filter(it -> !it.isEmpty()).collect(Collectors.joining("; "));
+    return new MeasuredRun(sums, problems).with(Figure.COMPILER_SECONDS, nodes.compilerCpuNanos() / 1e9);
+  }
+
+  /** Returns when each shard of Troupe has its preferred leader. */
+  void awaitSpread() throws RunFailed, IOException {
+    nodes.askAll(Step.SPREAD.name());
+  }
+
+  /** Returns the highest sum of the terms that the replicas of one node of Troupe have. */
+  double terms() throws RunFailed, IOException {
+    return Sample.of(nodes.askAll(Step.TERMS.name()), Figure.ELECTIONS).percentile(100);
   }
 
   private List<MeasuredRun> run(Load load, double seconds) throws RunFailed, IOException {
-    if (load.kind() != Load.Kind.BESIDE_A_REPLAY) {
+    if (load.call().isPresent()) {
+      return List.of(nodes.ask(0, Step.CALL + " " + load.call().get() + " " + seconds));
+    } else if (load.kind() != Load.Kind.BESIDE_A_REPLAY) {
       return nodes.askAll(Step.RUN + " " + load.kind() + " " + load.perSecond() + " " + seconds);
     }
     nodes.askAll(Step.OFFER + " " + load.perSecond());
@@ -190,12 +237,31 @@ final class ContestantJvms implements AutoCloseable {
     }
   }
 
-  /** Returns the time for which a node has compiled, in the mean. */
-  double compiledSeconds() throws RunFailed, IOException {
-    return nodes.askAll(Step.COMPILED.name()).stream()
-        .mapToDouble(answer -> answer.get(Figure.SECONDS))
-        .average()
-        .orElseThrow();
+  /**
+   * Measures contestants without requests. They leave the cores free, so all are measured in the
+   * same seconds. The CPU is that for one node, with its share of the database.
+   */
+  static List<MeasuredRun> idle(List<ContestantJvms> all, double seconds) throws RunFailed, IOException {
+    record Begin(ContestantJvms jvms, MeasuredRun counts, Map<Long, Long> cpuNanos, long nanos) {}
+    List<Begin> begins = new ArrayList<>();
+    for (ContestantJvms jvms : all) {
+      begins.add(new Begin(jvms, jvms.counts(), jvms.cpuNanosByProcess(), System.nanoTime()));
+    }
+    Waiting.pause((long) (seconds * 1e9));
+    List<MeasuredRun> runs = new ArrayList<>();
+    for (Begin begin : begins) {
+      ContestantJvms jvms = begin.jvms();
+      double nanos = (double) (System.nanoTime() - begin.nanos()) * jvms.size();
+      long cpuNanos = jvms.cpuNanosSince(begin.cpuNanos());
+      MeasuredRun counts = jvms.counts();
+      double compilers = (counts.get(Figure.COMPILER_SECONDS) - begin.counts().get(Figure.COMPILER_SECONDS)) * 1e9;
+      double compiling = counts.get(Figure.SECONDS) - begin.counts().get(Figure.SECONDS);
+      runs.add(
+          MeasuredRun.NONE
+              .with(Figure.IDLE_PERCENT, 100 * (cpuNanos - compilers) / nanos)
+              .with(Figure.COMPILING_PERCENT, compiling * 1e11 / nanos));
+    }
+    return runs;
   }
 
   /** Returns the CPU time of the nodes and of the database's servers, by their process ids. */
@@ -211,7 +277,7 @@ final class ContestantJvms implements AutoCloseable {
   }
 
   /** Returns the CPU time that the processes have taken meanwhile, without those that ended. */
-  long cpuNanosSince(Map<Long, Long> before) {
+  private long cpuNanosSince(Map<Long, Long> before) {
     return cpuNanosByProcess().entrySet().stream()
         .mapToLong(now -> now.getValue() - before.getOrDefault(now.getKey(), 0L))
         .sum();

@@ -1,4 +1,5 @@
 package io.troupe.bench.events;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.troupe.bench.driver.ClosedLoop;
 import io.troupe.bench.driver.ClosedLoop.Done;
@@ -19,6 +20,10 @@ final class EntityWorkload {
   /** With more entities than callers, an entity seldom has two requests at a time. */
   static final int ENTITIES_FOR_A_CALLER = 3;
 
+  static final int CALLERS_IN_BURST = 64;
+  static final int EVENTS_IN_BURST_WRITE = 25;
+
+  private static final int EVENTS_IN_AGEING_WRITE = 10;
   private static final Duration FOUNDING = Duration.ofMinutes(4);
 
   private final int node;
@@ -61,9 +66,12 @@ final class EntityWorkload {
 
   /** Chooses this node's entities for a load, and returns when they are in memory. */
   void prepare(Load.Kind kind) {
+    var _ = Order.of(0); // the first use reads all orders
     Accounts accounts = accounts(kind);
     if (kind.isAlone() && node > 0) {
       targets = new int[0];
+    } else if (kind == Load.Kind.BURST) {
+      targets = where(entity -> entity < CALLERS_IN_BURST && entity % nodes == node);
     } else if (kind.place() == Load.Place.ANY) {
       targets = where(entity -> entity % nodes == node);
       accounts.start(IntStream.of(targets));
@@ -88,7 +96,11 @@ final class EntityWorkload {
   /** Puts the prepared load on, and returns when no request is under way any more. */
   Done run(Load load, double seconds) {
     Load.Kind kind = load.kind();
-    if (load.perSecond() > 0) {
+    if (kind == Load.Kind.BURST) {
+      int[] own = targets;
+      return ClosedLoop.run(
+          own.length, seconds, (caller, _) -> usual.postAll(own[caller], 0, Order.randomLargeIds(EVENTS_IN_BURST_WRITE)));
+    } else if (load.perSecond() > 0) {
       return OpenLoop.run(
           (double) load.perSecond() / nodes,
           seconds,
@@ -104,6 +116,15 @@ final class EntityWorkload {
         round.length == 0 ? 0 : callers,
         seconds,
         (caller, number) -> ask(kind, round[Math.floorMod(next.getAndIncrement(), round.length)]));
+  }
+
+  /** Stores this node's share of about so many events, several in a write, as that is faster. */
+  void age(long events) {
+    AtomicLong writesLeft = new AtomicLong(events / nodes / EVENTS_IN_AGEING_WRITE);
+    ClosedLoop.run(
+        Requests.WRITERS,
+        () -> writesLeft.getAndDecrement() > 0,
+        (_, _) -> usual.postAll(ThreadLocalRandom.current().nextInt(entities), 0, Order.randomIds(EVENTS_IN_AGEING_WRITE)));
   }
 
   /** Offers events at its share of a rate until the next call, and returns the load before. */

@@ -27,12 +27,12 @@ import java.util.stream.DoubleStream;
 /** The tables of a {@link Page} that compare events and answers with those on PostgreSQL. */
 public final class EventTables {
   private static final List<Contestant> SIDES = List.of(TROUPE, PG3);
-  private static final List<Integer> RATES = List.of(200, 500, 1000, 2000, 4000, 8000);
+  static final List<Integer> RATES = List.of(200, 500, 1000, 2000, 4000, 8000);
   private static final int REFINEMENTS = 2;
   private static final int REPLAYED_ENTITIES = 10_000;
 
   /** A turn at full load is so much longer, so that it pays for its compactions and checkpoints. */
-  private static final int LONG_TURN = 6;
+  static final int LONG_TURN = 6;
 
   private static final Load SLOW = new Load(Kind.EVENTS, RATES.get(0));
   private static final Load BESIDE_REPLAY = new Load(Kind.BESIDE_A_REPLAY, RATES.get(0));
@@ -68,7 +68,7 @@ public final class EventTables {
     }
     // Full load comes last, as it leaves the faster side with the larger store.
     turns.putAll(contest.compare(onBothSides(FULL), seconds * LONG_TURN));
-    String details = contest.finish();
+    String details = contest.finish("");
 
     addThroughput();
     addLatency();

@@ -19,7 +19,7 @@ public final class EventsBenchmark extends PhasesBenchmark {
   private List<Phase> phases = List.of(Phase.values());
 
   public EventsBenchmark() {
-    super(/* seconds= */ 4, /* warmupSeconds= */ 60, /* rounds= */ 3);
+    super(/* seconds= */ 4, MAX_WARM_UP_SECONDS, /* rounds= */ 3);
     entities = 1000 * EntityWorkload.ENTITIES_FOR_A_CALLER;
   }
 

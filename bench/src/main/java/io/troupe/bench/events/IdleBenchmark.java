@@ -44,8 +44,7 @@ public final class IdleBenchmark extends NodesBenchmark {
   private record Idler(
       String title, ContestantJvms jvms, double startSeconds, List<MeasuredRun> runs) {}
 
-  /** The counters of a store when a round began. */
-  private record Begin(Idler idler, double compiledSeconds, Map<Long, Long> cpuNanos, long nanos) {}
+  
 
   public IdleBenchmark() {
     super(/* seconds= */ 20, /* warmupSeconds= */ 60, /* rounds= */ 3);
@@ -84,8 +83,8 @@ public final class IdleBenchmark extends NodesBenchmark {
     long beganNanos = System.nanoTime();
     ContestantJvms jvms =
         new ContestantJvms(
-            new Contestant(named.option(), named.title(), size), ENTITIES, Duration.ZERO, forks);
-    jvms.prepare(Load.Kind.ANSWERS);
+            new Contestant(named.option(), named.title(), size), ENTITIES, Duration.ZERO, forks, ContestantJvms.WARM_UP_FLAGS);
+    jvms.prepare(Load.atFullSpeed(Load.Kind.ANSWERS));
     double startSeconds = (System.nanoTime() - beganNanos) / 1e9;
     System.err.println(named.title() + " runs, with the pids " + jvms.pids());
     if (stopsOne) {
@@ -94,25 +93,11 @@ public final class IdleBenchmark extends NodesBenchmark {
     return new Idler(named.title(), jvms, startSeconds, new ArrayList<>());
   }
 
-  /** Idle stores leave the cores free, so all are measured in the same seconds. */
   private void measureRound(List<Idler> idlers) throws RunFailed, IOException {
-    List<Begin> begins = new ArrayList<>();
-    for (Idler idler : idlers) {
-      ContestantJvms jvms = idler.jvms();
-      begins.add(
-          new Begin(idler, jvms.compiledSeconds(), jvms.cpuNanosByProcess(), System.nanoTime()));
-    }
-    ResourceUse.during(seconds);
-    for (Begin begin : begins) {
-      ContestantJvms jvms = begin.idler().jvms();
-      double nanos = (double) (System.nanoTime() - begin.nanos());
-      double percent = 100 * jvms.cpuNanosSince(begin.cpuNanos()) / nanos / jvms.size();
-      double compiling = (jvms.compiledSeconds() - begin.compiledSeconds()) * 1e11 / nanos;
-      MeasuredRun run =
-          new MeasuredRun(
-              Map.of(Figure.IDLE_PERCENT, percent, Figure.COMPILING_PERCENT, compiling), "");
-      System.err.println(begin.idler().title() + ": " + run);
-      begin.idler().runs().add(run);
+    List<MeasuredRun> runs = ContestantJvms.idle(idlers.stream().map(Idler::jvms).toList(), seconds);
+    for (int place = 0; place < idlers.size(); place++) {
+      System.err.println(idlers.get(place).title() + ": " + runs.get(place));
+      idlers.get(place).runs().add(runs.get(place));
     }
   }
 

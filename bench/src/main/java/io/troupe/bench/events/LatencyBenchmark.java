@@ -39,7 +39,7 @@ public final class LatencyBenchmark extends PhasesBenchmark {
   private Path plot = Release.CHECKOUT.resolve("bench/target/latency.svg");
 
   public LatencyBenchmark() {
-    super(/* seconds= */ 60, /* warmupSeconds= */ 240, /* rounds= */ 3);
+    super(/* seconds= */ 60, MAX_WARM_UP_SECONDS, /* rounds= */ 3);
   }
 
   @Override

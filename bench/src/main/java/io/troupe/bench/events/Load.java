@@ -1,4 +1,5 @@
 package io.troupe.bench.events;
+import java.util.Optional;
 
 import java.util.Locale;
 
@@ -6,8 +7,17 @@ import java.util.Locale;
  * The work of a contestant in one turn.
  *
  * @param perSecond the rate of an open loop, or 0 for a closed loop
+ * @param call of the kind {@link Kind#CALL}
  */
-record Load(Kind kind, int perSecond) {
+record Load(Kind kind, int perSecond, Optional<Call> call) {
+
+  Load(Kind kind, int perSecond) {
+    this(kind, perSecond, Optional.empty());
+  }
+
+  static Load of(Call call) {
+    return new Load(Kind.CALL, 0, Optional.of(call));
+  }
   /** The node of an entity, as its caller sees it. */
   enum Place {
     ANY,
@@ -32,7 +42,11 @@ record Load(Kind kind, int perSecond) {
     NEAR_WRITE,
     FAR_WRITE,
     NEAR_READ,
-    FAR_READ;
+    FAR_READ,
+    /** Few callers, each of whose writes has many large events. */
+    BURST,
+    /** One {@link Call} at a time in the whole cluster. */
+    CALL;
 
     boolean isAlone() {
       return this == NEAR_WRITE || this == FAR_WRITE || this == NEAR_READ || this == FAR_READ;
@@ -48,7 +62,7 @@ record Load(Kind kind, int perSecond) {
 
     Place place() {
       return switch (this) {
-        case EVENTS, BESIDE_A_REPLAY, WITHOUT_SNAPSHOTS, ANSWERS, ANSWERS_UNDER_LEASE -> Place.ANY;
+        case EVENTS, BESIDE_A_REPLAY, WITHOUT_SNAPSHOTS, ANSWERS, ANSWERS_UNDER_LEASE, BURST, CALL -> Place.ANY;
         case LOCAL_ANSWERS, LOCAL_ANSWERS_UNDER_LEASE, NEAR_WRITE, NEAR_READ -> Place.NEAR;
         case FAR_WRITE, FAR_READ -> Place.FAR;
       };
@@ -65,7 +79,7 @@ record Load(Kind kind, int perSecond) {
 
   @Override
   public String toString() {
-    return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+    return call.isPresent() ? call.get().toString() : kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')
         + (perSecond == 0 ? "" : " at " + perSecond + " a second");
   }
 }

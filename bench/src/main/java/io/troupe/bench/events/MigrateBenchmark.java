@@ -205,7 +205,6 @@ public final class MigrateBenchmark extends Benchmark {
         pekko.cluster.seed-nodes = %s
         pekko.cluster.sharding.passivation { strategy = default-strategy, default-strategy.active-entity-limit = 5000 }
         pekko.remote.artery.canonical.hostname = 127.0.0.1
-        jdbc-durable-state-store.use-shared-db = slick
         %s = "%s"
         """
                 .formatted(

@@ -1,4 +1,11 @@
 package io.troupe.bench.events;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import io.troupe.sharding.ShardingStatus;
+import io.troupe.testkit.multijvm.Waiting;
+import io.troupe.bench.driver.Leaders;
+import io.troupe.actors.GroupStatus;
+import com.sun.management.ThreadMXBean;
 
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
@@ -28,8 +35,20 @@ final class NodeMain implements ForkedJvm.Program {
     FILL,
     /** ENTITIES: is answered when the node's workers have replayed the {@link Past}. */
     REPLAY,
-    /** Is answered with the seconds for which the JVM has compiled. */
-    COMPILED,
+    /** EVENTS: stores the node's share of so many events. */
+    AGE,
+    /** Starts the types of all {@link Call}s. */
+    START_CALLS,
+    /** CALL: is answered when this node can make that call. */
+    PREPARE_CALL,
+    /** CALL SECONDS: is answered with the times of such calls, as a {@link Share}. */
+    CALL,
+    /** Is answered with the counts of {@link Answers}, the garbage, and the seconds of compiling. */
+    COUNTS,
+    /** Is answered when each shard of Troupe has its preferred leader. */
+    SPREAD,
+    /** Is answered with the sum of the terms of the node's replicas. */
+    TERMS,
     /** Is answered with the text of what the node's callers have written. */
     WRITES,
     /** That text of each other node: is answered with the events read back, and the settings. */
@@ -45,6 +64,7 @@ final class NodeMain implements ForkedJvm.Program {
   private final Application own;
   private final EntityWorkload workload;
   private final TagReplay replay;
+private @Nullable Calls calls;
   private final int node;
   private final int nodes;
 
@@ -79,10 +99,13 @@ final class NodeMain implements ForkedJvm.Program {
       case FILL -> after(() -> fill(Integer.parseInt(words[1])));
       case REPLAY ->
           after(() -> replay.run(Past.share(Past.TAGS, node, nodes), Integer.parseInt(words[1])));
-      case COMPILED -> {
-        long millis = ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
-        yield new MeasuredRun(Map.of(Figure.SECONDS, millis / 1e3), "");
-      }
+      case AGE -> after(() -> workload.age(Long.parseLong(words[1])));
+      case START_CALLS -> after(this::calls);
+      case PREPARE_CALL -> after(() -> calls().prepare(Call.parse(words[1])));
+      case CALL -> Share.of(calls().run(Call.parse(words[1]), Double.parseDouble(words[2])));
+      case COUNTS -> counts();
+      case SPREAD -> after(() -> Waiting.until("the leaders are spread", () -> Leaders.areSpread(status())));
+      case TERMS -> DONE.with(Figure.ELECTIONS, status().replicas().stream().mapToLong(GroupStatus::term).sum());
       case WRITES -> new MeasuredRun(Map.of(), workload.writes());
       case READ_BACK -> {
         for (int other = 1; other < words.length; other++) {
@@ -99,6 +122,26 @@ final class NodeMain implements ForkedJvm.Program {
   private static MeasuredRun after(Runnable work) {
     work.run();
     return DONE;
+  }
+
+  /** Only a run with calls has their types, which an earlier build may be unable to start. */
+  private Calls calls() {
+    if (calls == null) {
+      calls = new Calls(own);
+    }
+    return calls;
+  }
+
+  private MeasuredRun counts() {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    return own.answers()
+        .counts()
+        .with(Figure.HEAP_BYTES, threads.getTotalThreadAllocatedBytes())
+        .with(Figure.SECONDS, ManagementFactory.getCompilationMXBean().getTotalCompilationTime() / 1e3);
+  }
+
+  private ShardingStatus status() {
+    return Waiting.get(ShardingAdmin.get(own.system(0)).status());
   }
 
   private void createSchema() {

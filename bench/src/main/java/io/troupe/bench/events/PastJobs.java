@@ -66,7 +66,7 @@ final class PastJobs {
                   .view(
                       VIEW,
                       (state, rows) ->
-                          rows.put(ViewKey.of(state.lastText().hashCode()), state.count())));
+                          rows.put(ViewKey.of(state.lastId()), state.count())));
     } else {
       ReplicatedSharding.get(system).init(entity);
     }

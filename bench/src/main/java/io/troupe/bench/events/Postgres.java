@@ -1,4 +1,5 @@
 package io.troupe.bench.events;
+import java.util.stream.Collectors;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -17,9 +18,21 @@ import java.util.stream.Stream;
 
 /** A primary server and its streaming standbys, one of which must have synced each commit. */
 public final class Postgres implements AutoCloseable {
-  /** The defaults are for a far smaller machine. Every commit is synced, as by default. */
+  /**
+   * The defaults are for a far smaller machine with a spinning disk. All that decides durability
+   * keeps its default.
+   */
   private static final List<String> SETTINGS =
-      List.of("shared_buffers=512MB", "max_wal_size=4GB", "wal_keep_size=1GB");
+      List.of(
+          "shared_buffers=1GB",
+          "min_wal_size=1GB",
+          "max_wal_size=4GB",
+          "checkpoint_timeout=15min",
+          "wal_keep_size=1GB",
+          "wal_compression=lz4",
+          "default_toast_compression=lz4",
+          "random_page_cost=1.1",
+          "jit=off");
 
   private static final String QUORUM = "synchronous_standby_names=ANY 1 (*)";
 
@@ -144,13 +157,14 @@ public final class Postgres implements AutoCloseable {
 
   /** Returns the version and the settings that decide the result, as the primary tells them. */
   String settings() {
+    String tuned =
+        settings.stream().map(it -> "'" + it.substring(0, it.indexOf('=')) + "'").collect(Collectors.joining(", "));
     return primary.execute(
         """
         select string_agg(name || '=' || current_setting(name), ', ' order by name)
         from pg_settings
-        where setting <> '' and name in ('server_version', 'fsync', 'synchronous_commit',
-          'synchronous_standby_names', 'shared_buffers', 'max_wal_size')
-        """);
+        where name in ('server_version', 'fsync', 'synchronous_commit', 'full_page_writes', %s)
+        """.formatted(tuned));
   }
 
   @Override

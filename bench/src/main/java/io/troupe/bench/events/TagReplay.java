@@ -33,7 +33,7 @@ import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
  */
 public final class TagReplay {
   private static final long MAX_MINUTES = 10;
-  private static final String URL = "pekko-persistence-jdbc.shared-databases.slick.db.url";
+  
 
   private final ActorSystem<?> system;
   private final Store store;
@@ -92,7 +92,7 @@ public final class TagReplay {
   private SharedSession connect() {
     try {
       Connection connection =
-          DriverManager.getConnection(system.settings().config().getString(URL));
+          DriverManager.getConnection(system.settings().config().getString(Store.URL));
       connection.setAutoCommit(false);
       return new SharedSession(connection);
     } catch (SQLException e) {

@@ -179,7 +179,7 @@ public final class ViewsBenchmark extends Benchmark {
             troupe,
             View.of("moving", Long.class),
             CALLERS,
-            (state, rows) -> rows.put(ViewKey.of(state.lastText().hashCode()), state.count()));
+            (state, rows) -> rows.put(ViewKey.of(state.lastId()), state.count()));
     List<Accounts> all = List.of(plain, steady, moving);
     all.forEach(accounts -> accounts.start(CALLERS));
     IntStream.range(0, warmUp / 3).forEach(turn -> rate(all.get(turn % all.size())));
@@ -278,7 +278,7 @@ public final class ViewsBenchmark extends Benchmark {
             view,
             count,
             (state, out) ->
-                new Random(state.lastText().hashCode())
+                new Random(state.lastId())
                     .longs(ROWS_OF_ENTITY)
                     .forEach(key -> out.put(ViewKey.of(key), state.count())));
     postOnce(accounts, count);
@@ -333,7 +333,7 @@ public final class ViewsBenchmark extends Benchmark {
         troupe,
         view,
         1,
-        (state, rows) -> rows.put(ViewKey.of(state.lastText().hashCode()), state.count()));
+        (state, rows) -> rows.put(ViewKey.of(state.lastId()), state.count()));
     views
         .whenReady(
             view,

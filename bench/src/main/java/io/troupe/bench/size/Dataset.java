@@ -1,5 +1,6 @@
 package io.troupe.bench.size;
 
+import io.troupe.bench.driver.Payloads;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.Arrays;

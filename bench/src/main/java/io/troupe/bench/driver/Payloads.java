@@ -1,4 +1,4 @@
-package io.troupe.bench.size;
+package io.troupe.bench.driver;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes the bytes of events, which are the same in each JVM. */
-final class Payloads {
-  static final int MEAN_BYTES = 750;
+public final class Payloads {
+  public static final int MEAN_BYTES = 750;
 
   /** Far more than a block or a page holds, so that no compressor sees an event twice. */
   private static final int COUNT = 8_191;
@@ -22,14 +22,14 @@ final class Payloads {
   /**
    * Returns orders as JSON: repeated names of fields, random numbers, and words of a vocabulary.
    */
-  static List<byte[]> json() {
+  public static List<byte[]> json() {
     SplittableRandom random = new SplittableRandom(1);
     List<String> words = Stream.generate(() -> word(random)).limit(WORDS).toList();
     return Stream.generate(() -> order(random, words).getBytes(UTF_8)).limit(COUNT).toList();
   }
 
   /** Returns random bytes, which do not compress. */
-  static List<byte[]> random() {
+  public static List<byte[]> random() {
     SplittableRandom random = new SplittableRandom(1);
     List<byte[]> all =
         Stream.generate(() -> new byte[random.nextInt(500, 1_001)]).limit(COUNT).toList();
