@@ -91,7 +91,7 @@ final class LargeWrites {
 
     byte[] id =
         ByteBuffer.allocate(2 * Long.BYTES).putLong(run).putLong(uploads.incrementAndGet()).array();
-    return sendFrom(0, encoded, ByteString.copyFrom(id))
+    return sendFrom(0, encoded, ByteString.copyFrom(id), /* trustsOrder= */ attempt == 1)
         .thenCompose(reply -> {
           if (!isLost(reply)) {
             return CompletableFuture.completedStage(reply);
@@ -108,25 +108,31 @@ final class LargeWrites {
   }
 
   /**
-   * Sends a piece and those after it, several together. The last piece ends the upload, so it waits
-   * until all others are committed. A piece that has overtaken the first is refused, and sent
-   * again.
+   * Sends a piece and those after it, several together. A piece that has overtaken the first is
+   * refused, and sent again. A last piece that has overtaken any other ends the upload as lost.
+   *
+   * @param trustsOrder whether the last piece goes with the others. Once pieces have overtaken each
+   *     other, it waits until all others are committed
    */
-  private CompletionStage<Reply> sendFrom(int first, ByteString encoded, ByteString id) {
+  private CompletionStage<Reply> sendFrom(int first, ByteString encoded, ByteString id, boolean trustsOrder) {
     int last = (encoded.size() - 1) / PIECE_BYTES;
     if (first == last) {
       return sendPiece(last, encoded, id);
     }
     int waiting = settings.maxUploadBytes() - waitingBytes.availablePermits();
     int share = (int) Math.max(1, (long) PIECES_TOGETHER * encoded.size() / waiting);
+    int end = Math.min(first + share, trustsOrder ? last + 1 : last);
     List<CompletableFuture<Reply>> replies =
-        IntStream.range(first, Math.min(first + share, last))
-            .mapToObj(piece -> sendPiece(piece, encoded, id).toCompletableFuture())
-            .toList();
+        IntStream.range(first, end).mapToObj(piece -> sendPiece(piece, encoded, id).toCompletableFuture()).toList();
     return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
-        .thenCompose(all -> {
+        .thenCompose(_ -> {
+          if (end > last && !isLost(replies.getLast().join())) {
+            return replies.getLast();
+          }
           int kept = (int) replies.stream().takeWhile(reply -> !isLost(reply.join())).count();
-          return kept == 0 ? replies.get(0) : sendFrom(first + kept, encoded, id);
+          return kept == 0
+              ? replies.getFirst()
+              : sendFrom(first + kept, encoded, id, trustsOrder && kept == replies.size());
         });
   }
 

@@ -28,12 +28,20 @@ import troupe.shaded.protobuf.ByteString;
 class LargeWritesTest {
   private record Sent(Command piece, CompletableFuture<Reply> reply) {}
 
+  /** The order in which the pieces that are under way reach the shard. */
+  private enum Order {
+    KEPT,
+    REVERSED,
+    FIRST_LAST,
+    LAST_IN_THE_MIDDLE
+  }
+
   private final List<Sent> sent = new ArrayList<>();
 
   @ParameterizedTest
-  @CsvSource({"false, 2", "true, 3"})
+  @CsvSource({"KEPT, 1", "REVERSED, 3", "FIRST_LAST, 3", "LAST_IN_THE_MIDDLE, 4"})
   void the_pieces_of_a_megabyte_go_together_and_may_overtake_each_other(
-      boolean isReversed, int expectedCommits, @TempDir Path directory) throws IOException {
+      Order order, int expectedCommits, @TempDir Path directory) throws IOException {
     try (OneShard shard = new OneShard(directory, 7)) {
       CompletableFuture<Reply> reply =
           writesWith("")
@@ -43,8 +51,11 @@ class LargeWritesTest {
       for (; !sent.isEmpty(); commits++) {
         List<Sent> together = new ArrayList<>(sent);
         sent.clear();
-        if (isReversed) {
-          Collections.reverse(together);
+        switch (order) {
+          case KEPT -> {}
+          case REVERSED -> Collections.reverse(together);
+          case FIRST_LAST -> Collections.rotate(together, commits == 0 ? -1 : 0);
+          case LAST_IN_THE_MIDDLE -> Collections.swap(together, together.size() / 2, together.size() - 1);
         }
         together.forEach(each -> each.reply().complete(shard.apply(each.piece())));
       }
@@ -64,7 +75,7 @@ class LargeWritesTest {
       assertThat(write(writes, 1)).isNotDone();
     }
 
-    assertThat(sent.size()).isEqualTo(10 + 6 + 4 + 3);
+    assertThat(sent.size()).isEqualTo(11 + 6 + 4 + 3);
   }
 
   @Test
