@@ -36,7 +36,10 @@ public enum Feature {
   MIGRATION_FENCE,
 
   /** The snapshots of shards, and backups, carry events in packed blocks. */
-  EVENT_BLOCKS;
+  EVENT_BLOCKS,
+
+  /** A node reads a view for another node, in all shards that it leads. */
+  VIEW_BATCHES;
 
   /** Returns whether a level, such as that of a peer or a message, has this feature. */
   public boolean isIn(int level) {

@@ -177,7 +177,7 @@ class ChangedViewTest extends StoreSteps {
     return rows.stream().map(ViewRow::value).toList();
   }
 
-  private static final class Word extends EventSourcedBehavior<String, String, String> {
+  static final class Word extends EventSourcedBehavior<String, String, String> {
     Word(PersistenceId id) {
       super(id);
     }

@@ -1,4 +1,5 @@
 package io.troupe.sharding.internal.node;
+import io.troupe.sharding.internal.shard.client.ViewBatches;
 
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
@@ -43,6 +44,7 @@ public final class ShardAccess {
   private final MigrationGate migrationGate;
   private final LargeItems largeItems;
   private final PromiseRounds promises;
+private final ViewBatches viewBatches;
   private final LeaderWork leaderWork;
   private final BackgroundRecoveries recoveries;
   private final HostedEntities hosted = new HostedEntities();
@@ -65,7 +67,8 @@ public final class ShardAccess {
         new LargeItems(
             Math.max(shared.settings().uploadBytesInHeap(), shared.settings().maxObjectBytes()));
     this.promises = new PromiseRounds(system, shared, this::placedNow);
-    this.leaderWork = new LeaderWork(system, shared);
+    this.viewBatches = new ViewBatches(system, shared, this::placedNow);
+this.leaderWork = new LeaderWork(system, shared);
     this.recoveries =
         new BackgroundRecoveries(
             shared.pace(), new RecoveryPermits(system.classicSystem()), Steps.of(system));
@@ -78,6 +81,7 @@ public final class ShardAccess {
     this.restoreGate = real.restoreGate;
     this.largeItems = real.largeItems;
     this.promises = real.promises;
+this.viewBatches = real.viewBatches;
     this.leaderWork = real.leaderWork;
     this.recoveries = real.recoveries;
     shards.thenAccept(known -> {
@@ -230,6 +234,10 @@ public final class ShardAccess {
 
   /** Returns the way to the promises that the leaders of shards give about offsets. */
   public PromiseRounds promises() {
-    return promises;
+    return promises; }
+
+  /** Returns what reads a view in many shards, with one message to each node. */
+  public ViewBatches viewBatches() {
+    return viewBatches;
   }
 }

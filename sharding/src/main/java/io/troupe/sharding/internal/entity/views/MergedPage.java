@@ -1,4 +1,5 @@
 package io.troupe.sharding.internal.entity.views;
+import java.util.Iterator;
 
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.base.ViewKeys;
@@ -30,6 +31,12 @@ final class MergedPage {
     CompletionStage<Listing> read(ViewKeys.Range range, int limit);
   }
 
+  /** Asks all parts for the same rows, in their order. That may cost less than to ask each. */
+  @FunctionalInterface
+  interface AllParts {
+    List<CompletionStage<Listing>> read(ViewKeys.Range range, int limit);
+  }
+
   private final PageRequest request;
   private final Comparator<ByteString> order;
   private final List<KeyedValue> rows = new ArrayList<>();
@@ -43,9 +50,16 @@ final class MergedPage {
   }
 
   static CompletionStage<MergedRows> read(List<Part> parts, PageRequest request, Steps steps) {
+    return read(parts, (range, limit) -> parts.stream().map(it -> it.read(range, limit)).toList(), request, steps);
+  }
+
+  /** Does the same, with another way to ask the parts for the first time. */
+  static CompletionStage<MergedRows> read(List<Part> parts, AllParts all, PageRequest request, Steps steps) {
     MergedPage page = new MergedPage(request);
     parts.forEach(part -> page.open.put(part, request));
-    return steps.repeat(page::round).thenApply(ended -> page.result());
+    return page.await(all.read(request.rest(), page.limitOfPart()))
+        .thenCompose(goesOn -> goesOn ? steps.repeat(page::round) : CompletableFuture.completedStage(false))
+        .thenApply(_ -> page.result());
   }
 
   /** One row more than the limit shows that the page is not the last. */
@@ -53,11 +67,20 @@ final class MergedPage {
     return request.limit() + 1;
   }
 
+  private int limitOfPart() {
+    return Math.min(wanted(), 2 * wanted() / open.size() + SPARE_ROWS);
+  }
+
   private CompletionStage<Boolean> round() {
-    int limit = Math.min(wanted(), 2 * wanted() / open.size() + SPARE_ROWS);
+    int limit = limitOfPart();
+    return await(open.entrySet().stream().map(it -> it.getKey().read(it.getValue().rest(), limit)).toList());
+  }
+
+  /** Takes a listing of each open part, in their order, and says whether a part is still open. */
+  private CompletionStage<Boolean> await(List<CompletionStage<Listing>> listings) {
+    Iterator<CompletionStage<Listing>> next = listings.iterator();
     Map<Part, CompletableFuture<Listing>> answers = new LinkedHashMap<>();
-    open.forEach(
-        (part, rest) -> answers.put(part, part.read(rest.rest(), limit).toCompletableFuture()));
+    open.keySet().forEach(part -> answers.put(part, next.next().toCompletableFuture()));
     return CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new))
         .thenApply(all -> merge(answers));
   }

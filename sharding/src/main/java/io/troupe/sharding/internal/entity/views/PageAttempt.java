@@ -1,4 +1,5 @@
 package io.troupe.sharding.internal.entity.views;
+import io.troupe.sharding.internal.shard.client.ViewBatches;
 
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.base.ViewKeys;
@@ -24,54 +25,41 @@ final class PageAttempt {
   private final Set<String> otherTypes = new ConcurrentSkipListSet<>();
   private volatile boolean lacksRows;
 
-  /** Makes a result from the parts of a view, of which each is one type in one shard. */
-  private record Reading<T>(
-      ReadView query, Function<List<MergedPage.Part>, CompletionStage<T>> result) {}
+  private final List<Shard> shards;
 
-  private PageAttempt() {}
+  /** One for each type. A part of the view is one type in one shard. */
+  private final List<ReadView> queries;
+
+  private PageAttempt(List<Shard> shards, ReadView query, Collection<String> types) {
+    this.shards = shards;
+    this.queries = types.stream().map(type -> query.toBuilder().setType(type).setWantsOtherTypes(true).build()).toList();
+  }
 
   /** Returns the page; empty if some shard lacks rows. */
   static CompletionStage<Optional<MergedRows>> read(
-      List<Shard> shards, String view, Collection<String> types, PageRequest request, Steps steps) {
+      List<Shard> shards, String view, Collection<String> types, PageRequest request, ViewBatches batches, Steps steps) {
     return read(
         shards,
-        view,
+        ReadView.newBuilder().setView(view).setIsDescending(request.isDescending()).build(),
         types,
-        new Reading<>(
-            ReadView.newBuilder().setIsDescending(request.isDescending()).build(),
-            parts -> MergedPage.read(parts, request, steps)));
+        attempt -> MergedPage.read(attempt.parts(), attempt.allParts(batches), request, steps));
   }
 
   /** Returns the number of rows in a range; empty if some shard lacks rows. */
   static CompletionStage<Optional<Long>> count(
-      List<Shard> shards,
-      String view,
-      Collection<String> types,
-      ViewKeys.Range range,
-      Steps steps) {
+      List<Shard> shards, String view, Collection<String> types, ViewKeys.Range range, Steps steps) {
     return read(
         shards,
-        view,
+        ReadView.newBuilder().setView(view).setOnlyCounts(true).build(),
         types,
-        new Reading<>(
-            ReadView.newBuilder().setOnlyCounts(true).build(),
-            parts -> CountedRows.sum(parts, range, steps)));
+        attempt -> CountedRows.sum(attempt.parts(), range, steps));
   }
 
   private static <T> CompletionStage<Optional<T>> read(
-      List<Shard> shards, String view, Collection<String> types, Reading<T> reading) {
-    PageAttempt attempt = new PageAttempt();
-    List<MergedPage.Part> parts = new ArrayList<>();
-    for (Shard shard : shards) {
-      for (String type : types) {
-        ReadView.Builder which =
-            reading.query().toBuilder().setType(type).setView(view).setWantsOtherTypes(true);
-        parts.add(attempt.partOf(shard, which.build()));
-      }
-    }
-    return reading
-        .result()
-        .apply(parts)
+      List<Shard> shards, ReadView query, Collection<String> types, Function<PageAttempt, CompletionStage<T>> result) {
+    PageAttempt attempt = new PageAttempt(shards, query, types);
+    return result
+        .apply(attempt)
         .thenCompose(page -> {
           if (attempt.lacksRows) {
             return CompletableFuture.completedStage(Optional.empty());
@@ -79,18 +67,29 @@ final class PageAttempt {
             return CompletableFuture.completedStage(Optional.of(page));
           }
           attempt.otherTypes.addAll(types);
-          return read(shards, view, attempt.otherTypes, reading);
+          return read(shards, query, attempt.otherTypes, result);
         });
   }
 
-  private MergedPage.Part partOf(Shard shard, ReadView which) {
-    return (range, limit) -> {
-      ReadView.Builder query =
-          which.toBuilder().setFrom(range.from()).setUntil(range.until()).setLimit(limit);
-      return shard
-          .readRows(Query.newBuilder().setView(query))
-          .thenApply(reply -> note(reply.getListing()));
-    };
+  private List<MergedPage.Part> parts() {
+    List<MergedPage.Part> parts = new ArrayList<>();
+    for (Shard shard : shards) {
+      for (ReadView query : queries) {
+        parts.add((range, limit) -> ViewBatches.read(shard, within(query, range, limit)).thenApply(this::note));
+      }
+    }
+    return parts;
+  }
+
+  private MergedPage.AllParts allParts(ViewBatches batches) {
+    return (range, limit) ->
+        batches.read(shards, queries.stream().map(it -> within(it, range, limit)).toList()).stream()
+            .map(listing -> listing.thenApply(this::note))
+            .toList();
+  }
+
+  private static ReadView within(ReadView query, ViewKeys.Range range, int limit) {
+    return query.toBuilder().setFrom(range.from()).setUntil(range.until()).setLimit(limit).build();
   }
 
   private Listing note(Listing listing) {

@@ -128,7 +128,7 @@ public final class ViewReads {
   /** Reads a page of a view, from the given types and from all others that the shards name. */
   public CompletionStage<MergedRows> rows(
       String view, Collection<String> types, PageRequest request) {
-    return whenOpen(view, types, shards -> PageAttempt.read(shards, view, types, request, steps));
+    return whenOpen(view, types, shards -> PageAttempt.read(shards, view, types, request, access.viewBatches(), steps));
   }
 
   /** Counts the rows that {@link #rows} would give on all pages from this one. */
@@ -335,7 +335,7 @@ public final class ViewReads {
           // Only a read shows whether the shards that lack a type have entities of it.
           return state.isListed() || state.done() < state.total()
               ? CompletableFuture.completedStage(state)
-              : PageAttempt.read(shards, view, all, NO_ROWS, steps)
+              : PageAttempt.read(shards, view, all, NO_ROWS, access.viewBatches(), steps)
                   .thenApply(page -> page.isPresent() ? state.listed() : state);
         });
   }
