@@ -1,17 +1,17 @@
 package io.troupe.bench;
-import io.troupe.bench.events.ColdBenchmark;
-import io.troupe.bench.events.RatiosBenchmark;
 
 import io.troupe.bench.entity.BackupBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
 import io.troupe.bench.entity.LoneBenchmark;
 import io.troupe.bench.entity.RestartBenchmark;
 import io.troupe.bench.events.BusyBenchmark;
+import io.troupe.bench.events.ColdBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.IdleBenchmark;
 import io.troupe.bench.events.LatencyBenchmark;
 import io.troupe.bench.events.MigrateBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
+import io.troupe.bench.events.RatiosBenchmark;
 import io.troupe.bench.events.TripsBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
@@ -29,7 +29,8 @@ import picocli.CommandLine.Command;
     description = "Benchmarks of Troupe beside its rivals.",
     mixinStandardHelpOptions = true,
     subcommands = {
-      PageBenchmark.class, RatiosBenchmark.class,
+      PageBenchmark.class,
+      RatiosBenchmark.class,
       GroupBenchmark.class,
       JournalBenchmark.class,
       RingBenchmark.class,
@@ -37,7 +38,8 @@ import picocli.CommandLine.Command;
       RestartBenchmark.class,
       LatencyBenchmark.class,
       EventsBenchmark.class,
-      TripsBenchmark.class, ColdBenchmark.class,
+      TripsBenchmark.class,
+      ColdBenchmark.class,
       BusyBenchmark.class,
       SizeBenchmark.class,
       OnceBenchmark.class,

@@ -1,5 +1,4 @@
 package io.troupe.actors.spi;
-import java.time.Duration;
 
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
@@ -16,6 +15,7 @@ import io.troupe.protocols.raft.RaftInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -12,7 +12,10 @@ public enum Figure {
   P99_MILLIS("p99 ms", "%.2f"),
   P999_MILLIS("p99.9 ms", "%.2f"),
   MAX_MILLIS("max ms", "%.1f"),
-  /** CPU time of all nodes, their callers and their database, for each event. In a contest, without that of the compilers. */
+  /**
+   * CPU time of all nodes, their callers and their database, for each event. In a contest, without
+   * that of the compilers.
+   */
   CPU_MICROS("us CPU each", "%.1f"),
   /** CPU time of the proxies that delay the network, for each event. */
   PROXY_MICROS("us of proxies", "%.1f"),

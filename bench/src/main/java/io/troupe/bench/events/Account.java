@@ -105,12 +105,15 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
     return (state, command) ->
         switch (command) {
           case Post(int id, Order order, ActorRef<Reply> replyTo) ->
-              Effect().persist(new Posted(state.count() + 1, id, order)).thenReply(replyTo, this::reply);
+              Effect()
+                  .persist(new Posted(state.count() + 1, id, order))
+                  .thenReply(replyTo, this::reply);
           case PostAll(List<Integer> ids, ActorRef<Reply> replyTo) ->
               Effect().persist(events(state, ids)).thenReply(replyTo, this::reply);
           case Fill(int events, ActorRef<Reply> replyTo) ->
               Effect()
-                  .persist(events(state, Order.randomIds(Math.max(0, events - (int) state.count()))))
+                  .persist(
+                      events(state, Order.randomIds(Math.max(0, events - (int) state.count()))))
                   .thenStop()
                   .thenReply(replyTo, this::reply);
           case Get(ActorRef<Reply> replyTo) -> Effect().reply(replyTo, reply(state));

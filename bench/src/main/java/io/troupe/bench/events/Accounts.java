@@ -1,15 +1,15 @@
 package io.troupe.bench.events;
-import java.util.function.Predicate;
-import java.util.List;
 
 import io.troupe.bench.events.Account.Command;
 import io.troupe.bench.events.Account.Posted;
 import io.troupe.bench.events.Account.Reply;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -20,8 +20,9 @@ import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQu
 import org.apache.pekko.persistence.typed.PersistenceId;
 
 /**
- * Numbered entities of one type, with a record of what each was sent and has acknowledged. An answer
- * must come from the entity that was asked, and count all events that this JVM had heard of before.
+ * Numbered entities of one type, with a record of what each was sent and has acknowledged. An
+ * answer must come from the entity that was asked, and count all events that this JVM had heard of
+ * before.
  */
 final class Accounts {
   static final Duration ASK_TIMEOUT = Duration.ofSeconds(20);
@@ -49,7 +50,7 @@ final class Accounts {
     this.sent = new AtomicIntegerArray(capacity);
     this.acknowledged = new AtomicIntegerArray(capacity);
     this.heard = new AtomicIntegerArray(capacity);
-this.homes = new byte[capacity];
+    this.homes = new byte[capacity];
   }
 
   /** Has an entity store an event, asked at the given node. */
@@ -60,7 +61,8 @@ this.homes = new byte[capacity];
 
   /** Has an entity store the orders with these ids in one write. */
   CompletionStage<Reply> postAll(int entity, int node, List<Integer> ids) {
-    return write(entity, node, ids.size(), ids.getLast(), replyTo -> new Account.PostAll(ids, replyTo));
+    return write(
+        entity, node, ids.size(), ids.getLast(), replyTo -> new Account.PostAll(ids, replyTo));
   }
 
   private CompletionStage<Reply> write(
@@ -70,14 +72,21 @@ this.homes = new byte[capacity];
   }
 
   private CompletionStage<Reply> askAndCheck(
-      int entity, int node, int events, Function<ActorRef<Reply>, Command> command, Predicate<Reply> isRight) {
+      int entity,
+      int node,
+      int events,
+      Function<ActorRef<Reply>, Command> command,
+      Predicate<Reply> isRight) {
     int least = heard.get(entity) + events;
     return nodes
         .answers()
         .check(
             ask(entity, node, command),
             events,
-            reply -> reply.entityId().equals(prefix + entity) && reply.count() >= least && isRight.test(reply))
+            reply ->
+                reply.entityId().equals(prefix + entity)
+                    && reply.count() >= least
+                    && isRight.test(reply))
         .thenApplyAsync(
             reply -> {
               acknowledged.addAndGet(entity, events);
@@ -127,8 +136,9 @@ this.homes = new byte[capacity];
         nodes.system(0),
         entities,
         Requests.WRITERS,
-        entity -> askPatiently(entity, replyTo -> new Account.Fill(events, replyTo))
-    .thenRun(() -> nodes.answers().noteStored(events)));
+        entity ->
+            askPatiently(entity, replyTo -> new Account.Fill(events, replyTo))
+                .thenRun(() -> nodes.answers().noteStored(events)));
   }
 
   /** Has entities leave memory. */

@@ -5,9 +5,9 @@ import io.troupe.bench.driver.MeasuredRun;
 import io.troupe.sharding.AskRefusedException;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
@@ -53,7 +53,8 @@ final class Answers {
 
   private void count(AtomicLong kind, String what) {
     if (kind.incrementAndGet() <= MAX_SHOWN) {
-      firstProblems.add(what.substring(0, Math.min(what.length(), MAX_SHOWN_CHARS)).replace('\n', ' '));
+      firstProblems.add(
+          what.substring(0, Math.min(what.length(), MAX_SHOWN_CHARS)).replace('\n', ' '));
     }
   }
 

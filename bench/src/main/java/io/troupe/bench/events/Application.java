@@ -1,7 +1,4 @@
 package io.troupe.bench.events;
-import java.sql.SQLException;
-import java.sql.DriverManager;
-import java.sql.Connection;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -10,6 +7,9 @@ import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +40,7 @@ public final class Application implements AutoCloseable {
   private final Nodes nodes;
   private final List<ClusterSharding> shardings = new ArrayList<>();
   private final @Nullable Postgres database;
-private final Answers answers = new Answers();
+  private final Answers answers = new Answers();
 
   /** Starts one node, which has the index 0 here. The others and the database run elsewhere. */
   Application(Store store, int node, int port, String settings) {
@@ -114,7 +114,8 @@ private final Answers answers = new Answers();
               "troupe.data-dir = \"%s\", troupe.sharding.shards = %d"
                   .formatted(spec.directory(), deployment.shards());
           case POSTGRESQL ->
-              "%s = \"%s\"".formatted(Store.URL, databaseUrl.orElseThrow() + "&reWriteBatchedInserts=true");
+              "%s = \"%s\""
+                  .formatted(Store.URL, databaseUrl.orElseThrow() + "&reWriteBatchedInserts=true");
           case NONE -> "pekko.cluster.sharding.number-of-shards = " + deployment.shards();
         };
     return """
@@ -132,7 +133,8 @@ private final Answers answers = new Answers();
     %s
     """
         .formatted(
-            Account.Cbor.class.getName(), Account.Json.class.getName(),
+            Account.Cbor.class.getName(),
+            Account.Json.class.getName(),
             spec.addresses(SYSTEM),
             spec.ports().size(),
             place,

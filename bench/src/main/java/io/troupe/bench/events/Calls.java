@@ -40,7 +40,8 @@ final class Calls {
   private final Application own;
   private final Map<Call, TimedCall> prepared = new HashMap<>();
   private @Nullable Pages pages;
-private int preparations;
+  private int preparations;
+
   /** Starts the types that only calls use. All nodes need them. */
   Calls(Application own) {
     this.own = own;
@@ -55,8 +56,11 @@ private int preparations;
   }
 
   private void start(
-      EntityTypeKey<Documents.Command> type, Function<PersistenceId, Behavior<Documents.Command>> behavior) {
-    own.sharding(0).init(Entity.of(type, it -> behavior.apply(PersistenceId.of(type.name(), it.getEntityId()))));
+      EntityTypeKey<Documents.Command> type,
+      Function<PersistenceId, Behavior<Documents.Command>> behavior) {
+    own.sharding(0)
+        .init(
+            Entity.of(type, it -> behavior.apply(PersistenceId.of(type.name(), it.getEntityId()))));
   }
 
   /** Stores what a call reads, and starts the entities that it writes to. */
@@ -70,7 +74,9 @@ private int preparations;
     long startNanos = System.nanoTime();
     int failures = 0;
     try (TimedCall timed = Objects.requireNonNull(prepared.get(call))) {
-      for (int number = 0; number < LEAST_CALLS || System.nanoTime() - startNanos < seconds * 1e9; number++) {
+      for (int number = 0;
+          number < LEAST_CALLS || System.nanoTime() - startNanos < seconds * 1e9;
+          number++) {
         timed.before(number);
         long sentNanos = System.nanoTime();
         timed.call(number).toCompletableFuture().join();
@@ -108,7 +114,8 @@ private int preparations;
   }
 
   private TimedCall writes(String prefix, int events) {
-    Accounts accounts = new Accounts(own, Account.TYPE, Application.WITHOUT_SNAPSHOTS + prefix, ENTITIES);
+    Accounts accounts =
+        new Accounts(own, Account.TYPE, Application.WITHOUT_SNAPSHOTS + prefix, ENTITIES);
     accounts.start(ENTITIES);
     return number ->
         events == 1
@@ -150,21 +157,25 @@ private int preparations;
     return Order.randomIds(count).stream().map(id -> new Draft(id, bytes)).toList();
   }
 
-  private EntityRef<Documents.Command> document(EntityTypeKey<Documents.Command> type, String prefix, int entity) {
+  private EntityRef<Documents.Command> document(
+      EntityTypeKey<Documents.Command> type, String prefix, int entity) {
     return own.sharding(0).entityRefFor(type, prefix + "-" + entity);
   }
 
-  private CompletionStage<?> save(EntityRef<Documents.Command> entity, Draft draft, Checksum expected) {
+  private CompletionStage<?> save(
+      EntityRef<Documents.Command> entity, Draft draft, Checksum expected) {
     return own.answers()
         .check(
-            entity.<Checksum>ask(replyTo -> new Documents.Save(draft, replyTo), Accounts.ASK_TIMEOUT),
+            entity.<Checksum>ask(
+                replyTo -> new Documents.Save(draft, replyTo), Accounts.ASK_TIMEOUT),
             1,
             expected::equals);
   }
 
   private TimedCall replays(String prefix, int events) {
     int entities = Math.clamp(EVENTS_TO_RECOVER / events, 3, ENTITIES);
-    Accounts accounts = new Accounts(own, Account.TYPE, Application.WITHOUT_SNAPSHOTS + prefix, entities);
+    Accounts accounts =
+        new Accounts(own, Account.TYPE, Application.WITHOUT_SNAPSHOTS + prefix, entities);
     accounts.start(entities);
     for (int left = events; left > 0; left -= EVENTS_IN_FILL) {
       int count = Math.min(left, EVENTS_IN_FILL);

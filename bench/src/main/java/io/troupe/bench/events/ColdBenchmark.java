@@ -28,10 +28,18 @@ public final class ColdBenchmark extends NodesBenchmark {
 
   private static final List<Figure> FIGURES =
       List.of(
-          Figure.START_SECONDS, Figure.ELECTIONS, Figure.WRONG, Figure.MISSING, Figure.REFUSED,
-          Figure.MAX_MILLIS, Figure.RATE, Figure.OTHERS_PERCENT);
+          Figure.START_SECONDS,
+          Figure.ELECTIONS,
+          Figure.WRONG,
+          Figure.MISSING,
+          Figure.REFUSED,
+          Figure.MAX_MILLIS,
+          Figure.RATE,
+          Figure.OTHERS_PERCENT);
 
-  @Option(names = "--build", description = "troupe, the hash of a commit, or a directory of classes.")
+  @Option(
+      names = "--build",
+      description = "troupe, the hash of a commit, or a directory of classes.")
   private String build = Release.PRESENT;
 
   public ColdBenchmark() {
@@ -42,7 +50,9 @@ public final class ColdBenchmark extends NodesBenchmark {
   protected void checkOptions() {
     require(
         build.equals(Release.PRESENT) || Release.isOtherBuild(build),
-        "--build", build, "is not troupe, no commit's hash, and no path of a directory");
+        "--build",
+        build,
+        "is not troupe, no commit's hash, and no path of a directory");
     requireAvailableCommit("--build", build);
   }
 
@@ -60,7 +70,9 @@ public final class ColdBenchmark extends NodesBenchmark {
       MeasuredRun run = startAndBurst(forks);
       System.err.println("start " + round + ": " + run + " " + run.settings());
       starts.add(run);
-      table.row(Stream.concat(Stream.of(round), FIGURES.stream().map(it -> it.show(run.get(it)))).toArray());
+      table.row(
+          Stream.concat(Stream.of(round), FIGURES.stream().map(it -> it.show(run.get(it))))
+              .toArray());
     }
     double wrong = Sample.of(starts, Figure.WRONG).sum();
     String report =
@@ -82,7 +94,11 @@ public final class ColdBenchmark extends NodesBenchmark {
     long beganNanos = System.nanoTime();
     try (ContestantJvms jvms =
         new ContestantJvms(
-            Contestant.of(build).orElseThrow(), EntityWorkload.CALLERS_IN_BURST, Duration.ZERO, forks, List.of())) {
+            Contestant.of(build).orElseThrow(),
+            EntityWorkload.CALLERS_IN_BURST,
+            Duration.ZERO,
+            forks,
+            List.of())) {
       jvms.awaitSpread();
       double terms = jvms.terms();
       double startSeconds = (System.nanoTime() - beganNanos) / 1e9;

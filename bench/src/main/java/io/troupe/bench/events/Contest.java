@@ -1,10 +1,4 @@
 package io.troupe.bench.events;
-import java.util.Iterator;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
 
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
@@ -13,10 +7,15 @@ import io.troupe.bench.driver.Rounds;
 import io.troupe.bench.driver.RunFailed;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Starts and warms up contestants, and has them take turns. After a failure, their JVMs end with
@@ -82,13 +81,15 @@ final class Contest {
     }
     say("starting " + contestant.option());
     long beganNanos = System.nanoTime();
-    ContestantJvms jvms = new ContestantJvms(contestant, entities, roundTrip, forks, ContestantJvms.WARM_UP_FLAGS);
+    ContestantJvms jvms =
+        new ContestantJvms(contestant, entities, roundTrip, forks, ContestantJvms.WARM_UP_FLAGS);
     running.put(contestant, jvms);
     say(contestant.option() + " runs, with the pids " + jvms.pids());
     jvms.fill(pastEntities);
     boolean isWarm = warmUp(contestant, loads, seconds);
     MeasuredRun counts = jvms.counts();
-    double cpuSeconds = jvms.cpuNanosByProcess().values().stream().mapToLong(Long::longValue).sum() / 1e9;
+    double cpuSeconds =
+        jvms.cpuNanosByProcess().values().stream().mapToLong(Long::longValue).sum() / 1e9;
     MeasuredRun warmUp =
         counts
             .with(Figure.SECONDS, (System.nanoTime() - beganNanos) / 1e9)
@@ -97,7 +98,9 @@ final class Contest {
     report.addWarmUp(contestant, warmUp, isWarm);
   }
 
-  /** Returns the time from a contestant's start to the end of its warm-up, and its compilers' CPU. */
+  /**
+   * Returns the time from a contestant's start to the end of its warm-up, and its compilers' CPU.
+   */
   MeasuredRun warmUpOf(Contestant contestant) {
     return Objects.requireNonNull(warmUps.get(contestant));
   }
@@ -145,7 +148,8 @@ final class Contest {
       equalizeAges(entries.stream().map(Entry::contestant).distinct().toList());
       rounds
           .compare(1, entries, entry -> turn(entry, seconds))
-          .forEach((entry, runs) -> turns.computeIfAbsent(entry, _ -> new ArrayList<>()).addAll(runs));
+          .forEach(
+              (entry, runs) -> turns.computeIfAbsent(entry, _ -> new ArrayList<>()).addAll(runs));
     }
     report.add(turns);
     return turns;
@@ -173,8 +177,11 @@ final class Contest {
     awaitRest();
     Map<Contestant, List<MeasuredRun>> turns = new LinkedHashMap<>();
     for (int round = 0; round < roundsOfLoad; round++) {
-      Iterator<MeasuredRun> runs = ContestantJvms.idle(List.copyOf(running.values()), seconds).iterator();
-      running.keySet().forEach(it -> turns.computeIfAbsent(it, _ -> new ArrayList<>()).add(runs.next()));
+      Iterator<MeasuredRun> runs =
+          ContestantJvms.idle(List.copyOf(running.values()), seconds).iterator();
+      running
+          .keySet()
+          .forEach(it -> turns.computeIfAbsent(it, _ -> new ArrayList<>()).add(runs.next()));
     }
     return turns;
   }

@@ -1,5 +1,4 @@
 package io.troupe.bench.events;
-import java.util.Set;
 
 import static java.util.stream.Collectors.joining;
 
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The turns of a {@link Contest} as Markdown: a table of all figures, and one of ratios. */
 final class ContestReport {
@@ -26,8 +26,16 @@ final class ContestReport {
           Figure.MAX_MILLIS,
           Figure.SECONDS,
           Figure.CPU_MICROS,
-          Figure.HEAP_BYTES, Figure.PROXY_MICROS, Figure.CPU_PERCENT, Figure.WRONG, Figure.MISSING, Figure.REFUSED,
-Figure.STORED, Figure.COMPILING_PERCENT, Figure.COMPILER_SHARE, Figure.OTHERS_PERCENT);
+          Figure.HEAP_BYTES,
+          Figure.PROXY_MICROS,
+          Figure.CPU_PERCENT,
+          Figure.WRONG,
+          Figure.MISSING,
+          Figure.REFUSED,
+          Figure.STORED,
+          Figure.COMPILING_PERCENT,
+          Figure.COMPILER_SHARE,
+          Figure.OTHERS_PERCENT);
 
   /** A median would hide the failures and the slowest answer of a single turn. */
   private static final Set<Figure> SUMMED = Set.of(Figure.WRONG, Figure.MISSING, Figure.REFUSED);
@@ -99,8 +107,12 @@ Figure.STORED, Figure.COMPILING_PERCENT, Figure.COMPILER_SHARE, Figure.OTHERS_PE
 
   void addWarmUp(Contestant contestant, MeasuredRun run, boolean isWarm) {
     warmUps.row(
-        contestant.title(), run.get(Figure.SECONDS), run.get(Figure.COMPILER_SECONDS), run.get(Figure.COMPILER_SHARE),
-        run.get(Figure.STORED), isWarm ? "yes" : "**no**: raise --warmup");
+        contestant.title(),
+        run.get(Figure.SECONDS),
+        run.get(Figure.COMPILER_SECONDS),
+        run.get(Figure.COMPILER_SHARE),
+        run.get(Figure.STORED),
+        isWarm ? "yes" : "**no**: raise --warmup");
   }
 
   /** Takes the counts of the whole run, with its warm-up. */
@@ -111,9 +123,9 @@ Figure.STORED, Figure.COMPILING_PERCENT, Figure.COMPILER_SHARE, Figure.OTHERS_PE
             .formatted(
                 contestant.title(),
                 Figure.WRONG.show(counts.get(Figure.WRONG)),
-Figure.MISSING.show(counts.get(Figure.MISSING)),
-counts.settings().isEmpty() ? "" : " (" + counts.settings() + ")",
-Figure.VERIFIED.show(result.get(Figure.VERIFIED)),
+                Figure.MISSING.show(counts.get(Figure.MISSING)),
+                counts.settings().isEmpty() ? "" : " (" + counts.settings() + ")",
+                Figure.VERIFIED.show(result.get(Figure.VERIFIED)),
                 compiling < WARM_PERCENT
                     ? "had finished compiling"
                     : "**were still compiling**: raise --warmup",

@@ -1,8 +1,4 @@
 package io.troupe.bench.events;
-import java.util.ArrayList;
-import io.troupe.bench.driver.Sample;
-import java.util.stream.Collectors;
-import java.util.function.ToDoubleFunction;
 
 import io.troupe.bench.driver.ClosedLoop.Done;
 import io.troupe.bench.driver.ClusterSpec;
@@ -13,6 +9,7 @@ import io.troupe.bench.driver.ForkedNodes;
 import io.troupe.bench.driver.MeasuredRun;
 import io.troupe.bench.driver.ResourceUse;
 import io.troupe.bench.driver.RunFailed;
+import io.troupe.bench.driver.Sample;
 import io.troupe.bench.driver.Share;
 import io.troupe.bench.events.NodeMain.Step;
 import io.troupe.testkit.multijvm.FreePorts;
@@ -21,10 +18,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -64,7 +64,12 @@ final class ContestantJvms implements AutoCloseable {
    *
    * @param flags of each JVM, which those of {@code forks} override
    */
-  ContestantJvms(Contestant contestant, int entities, Duration roundTrip, ForkedJvm.Options forks, List<String> flags)
+  ContestantJvms(
+      Contestant contestant,
+      int entities,
+      Duration roundTrip,
+      ForkedJvm.Options forks,
+      List<String> flags)
       throws RunFailed, IOException {
     Deployment deployment = contestant.deployment();
     this.store = deployment.store();
@@ -80,7 +85,8 @@ final class ContestantJvms implements AutoCloseable {
     this.nodes =
         new ForkedNodes(
             forks,
-            contestant.option(), flags,
+            contestant.option(),
+            flags,
             NodeMain.class,
             deployment.nodes(),
             node ->
@@ -171,11 +177,13 @@ final class ContestantJvms implements AutoCloseable {
     return MeasuredRun.of(done.operations(), done.latencies(), used, Map.of())
         .with(Figure.RATE, done.operations() * 1e9 / done.nanos())
         .with(Figure.CPU_MICROS, (own - compilers) / 1e3 / done.operations())
-.with(Figure.HEAP_BYTES, added.applyAsDouble(Figure.HEAP_BYTES) / done.operations())
+        .with(Figure.HEAP_BYTES, added.applyAsDouble(Figure.HEAP_BYTES) / done.operations())
         .with(Figure.PROXY_MICROS, (network.cpuNanos() - networkBefore) / 1e3 / done.operations())
         .with(Figure.CPU_PERCENT, 100 * own / coreNanos)
         .with(Figure.OTHERS_PERCENT, 100 * others / coreNanos)
-        .with(Figure.COMPILING_PERCENT, added.applyAsDouble(Figure.SECONDS) / size() * 1e11 / done.nanos())
+        .with(
+            Figure.COMPILING_PERCENT,
+            added.applyAsDouble(Figure.SECONDS) / size() * 1e11 / done.nanos())
         .with(Figure.COMPILER_SHARE, 100 * compilers / own)
         .with(Figure.SECONDS, done.nanos() / 1e9)
         .with(Figure.STORED, countsBefore.get(Figure.STORED))
@@ -191,9 +199,15 @@ final class ContestantJvms implements AutoCloseable {
   MeasuredRun counts() throws RunFailed, IOException {
     Map<Figure, Double> sums = new HashMap<>();
     List<MeasuredRun> all = nodes.askAll(Step.COUNTS.name());
-    all.forEach(node -> node.figures().forEach((figure, count) -> sums.merge(figure, count, Double::sum)));
-    String problems = all.stream().map(MeasuredRun::settings).filter(it -> !it.isEmpty()).collect(Collectors.joining("; "));
-    return new MeasuredRun(sums, problems).with(Figure.COMPILER_SECONDS, nodes.compilerCpuNanos() / 1e9);
+    all.forEach(
+        node -> node.figures().forEach((figure, count) -> sums.merge(figure, count, Double::sum)));
+    String problems =
+        all.stream()
+            .map(MeasuredRun::settings)
+            .filter(it -> !it.isEmpty())
+            .collect(Collectors.joining("; "));
+    return new MeasuredRun(sums, problems)
+        .with(Figure.COMPILER_SECONDS, nodes.compilerCpuNanos() / 1e9);
   }
 
   /** Returns when each shard of Troupe has its preferred leader. */
@@ -241,7 +255,8 @@ final class ContestantJvms implements AutoCloseable {
    * Measures contestants without requests. They leave the cores free, so all are measured in the
    * same seconds. The CPU is that for one node, with its share of the database.
    */
-  static List<MeasuredRun> idle(List<ContestantJvms> all, double seconds) throws RunFailed, IOException {
+  static List<MeasuredRun> idle(List<ContestantJvms> all, double seconds)
+      throws RunFailed, IOException {
     record Begin(ContestantJvms jvms, MeasuredRun counts, Map<Long, Long> cpuNanos, long nanos) {}
     List<Begin> begins = new ArrayList<>();
     for (ContestantJvms jvms : all) {
@@ -254,7 +269,8 @@ final class ContestantJvms implements AutoCloseable {
       double nanos = (double) (System.nanoTime() - begin.nanos()) * jvms.size();
       long cpuNanos = jvms.cpuNanosSince(begin.cpuNanos());
       MeasuredRun counts = jvms.counts();
-      double compilers = (counts.get(Figure.COMPILER_SECONDS) - begin.counts().get(Figure.COMPILER_SECONDS)) * 1e9;
+      double compilers =
+          (counts.get(Figure.COMPILER_SECONDS) - begin.counts().get(Figure.COMPILER_SECONDS)) * 1e9;
       double compiling = counts.get(Figure.SECONDS) - begin.counts().get(Figure.SECONDS);
       runs.add(
           MeasuredRun.NONE

@@ -25,7 +25,8 @@ final class Documents {
   static final int MAX_BYTES = 4_000_000;
 
   static final EntityTypeKey<Command> AS_EVENT = EntityTypeKey.create(Command.class, "AsEvent");
-  static final EntityTypeKey<Command> AS_SNAPSHOT = EntityTypeKey.create(Command.class, "AsSnapshot");
+  static final EntityTypeKey<Command> AS_SNAPSHOT =
+      EntityTypeKey.create(Command.class, "AsSnapshot");
   static final EntityTypeKey<Command> AS_STATE = EntityTypeKey.create(Command.class, "AsState");
 
   private static final byte[] ALL_ORDERS = allOrders();
@@ -85,7 +86,8 @@ final class Documents {
           switch (command) {
             case Save(Draft draft, ActorRef<Checksum> replyTo) ->
                 Effect().persist(draft.document()).thenReply(replyTo, Document::checksum);
-            case Stop(ActorRef<Checksum> replyTo) -> Effect().stop().thenReply(replyTo, Document::checksum);
+            case Stop(ActorRef<Checksum> replyTo) ->
+                Effect().stop().thenReply(replyTo, Document::checksum);
           };
     }
 
@@ -117,7 +119,8 @@ final class Documents {
               waiting = replyTo;
               yield Effect().persist(draft);
             }
-            case Stop(ActorRef<Checksum> replyTo) -> Effect().stop().thenReply(replyTo, Document::checksum);
+            case Stop(ActorRef<Checksum> replyTo) ->
+                Effect().stop().thenReply(replyTo, Document::checksum);
           };
     }
 
@@ -133,7 +136,9 @@ final class Documents {
 
     @Override
     public SignalHandler<Document> signalHandler() {
-      return newSignalHandlerBuilder().onSignal(SnapshotCompleted.class, (state, _) -> reply(state)).build();
+      return newSignalHandlerBuilder()
+          .onSignal(SnapshotCompleted.class, (state, _) -> reply(state))
+          .build();
     }
 
     private void reply(Document state) {
@@ -155,12 +160,14 @@ final class Documents {
     }
 
     @Override
-    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Command, Document> commandHandler() {
+    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Command, Document>
+        commandHandler() {
       return (_, command) ->
           switch (command) {
             case Save(Draft draft, ActorRef<Checksum> replyTo) ->
                 Effect().persist(draft.document()).thenReply(replyTo, Document::checksum);
-            case Stop(ActorRef<Checksum> replyTo) -> Effect().stop().thenReply(replyTo, Document::checksum);
+            case Stop(ActorRef<Checksum> replyTo) ->
+                Effect().stop().thenReply(replyTo, Document::checksum);
           };
     }
   }

@@ -1,5 +1,4 @@
 package io.troupe.bench.events;
-import java.util.concurrent.atomic.AtomicLong;
 
 import io.troupe.bench.driver.ClosedLoop;
 import io.troupe.bench.driver.ClosedLoop.Done;
@@ -12,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -99,7 +99,10 @@ final class EntityWorkload {
     if (kind == Load.Kind.BURST) {
       int[] own = targets;
       return ClosedLoop.run(
-          own.length, seconds, (caller, _) -> usual.postAll(own[caller], 0, Order.randomLargeIds(EVENTS_IN_BURST_WRITE)));
+          own.length,
+          seconds,
+          (caller, _) ->
+              usual.postAll(own[caller], 0, Order.randomLargeIds(EVENTS_IN_BURST_WRITE)));
     } else if (load.perSecond() > 0) {
       return OpenLoop.run(
           (double) load.perSecond() / nodes,
@@ -124,7 +127,11 @@ final class EntityWorkload {
     ClosedLoop.run(
         Requests.WRITERS,
         () -> writesLeft.getAndDecrement() > 0,
-        (_, _) -> usual.postAll(ThreadLocalRandom.current().nextInt(entities), 0, Order.randomIds(EVENTS_IN_AGEING_WRITE)));
+        (_, _) ->
+            usual.postAll(
+                ThreadLocalRandom.current().nextInt(entities),
+                0,
+                Order.randomIds(EVENTS_IN_AGEING_WRITE)));
   }
 
   /** Offers events at its share of a rate until the next call, and returns the load before. */

@@ -13,7 +13,6 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,8 +42,6 @@ public final class IdleBenchmark extends NodesBenchmark {
   /** A store whose nodes run, and its rounds. */
   private record Idler(
       String title, ContestantJvms jvms, double startSeconds, List<MeasuredRun> runs) {}
-
-  
 
   public IdleBenchmark() {
     super(/* seconds= */ 20, /* warmupSeconds= */ 60, /* rounds= */ 3);
@@ -83,7 +80,11 @@ public final class IdleBenchmark extends NodesBenchmark {
     long beganNanos = System.nanoTime();
     ContestantJvms jvms =
         new ContestantJvms(
-            new Contestant(named.option(), named.title(), size), ENTITIES, Duration.ZERO, forks, ContestantJvms.WARM_UP_FLAGS);
+            new Contestant(named.option(), named.title(), size),
+            ENTITIES,
+            Duration.ZERO,
+            forks,
+            ContestantJvms.WARM_UP_FLAGS);
     jvms.prepare(Load.atFullSpeed(Load.Kind.ANSWERS));
     double startSeconds = (System.nanoTime() - beganNanos) / 1e9;
     System.err.println(named.title() + " runs, with the pids " + jvms.pids());
@@ -94,7 +95,8 @@ public final class IdleBenchmark extends NodesBenchmark {
   }
 
   private void measureRound(List<Idler> idlers) throws RunFailed, IOException {
-    List<MeasuredRun> runs = ContestantJvms.idle(idlers.stream().map(Idler::jvms).toList(), seconds);
+    List<MeasuredRun> runs =
+        ContestantJvms.idle(idlers.stream().map(Idler::jvms).toList(), seconds);
     for (int place = 0; place < idlers.size(); place++) {
       System.err.println(idlers.get(place).title() + ": " + runs.get(place));
       idlers.get(place).runs().add(runs.get(place));

@@ -71,12 +71,18 @@ final class LiveQuery implements TimedCall {
     return accounts
         .postAll(number % ENTITIES, 0, ids)
         .thenComposeAsync(
-            _ -> answers.check(found.orTimeout(MAX_SECONDS, TimeUnit.SECONDS), 0, it -> idsOf(it).equals(ids)),
+            _ ->
+                answers.check(
+                    found.orTimeout(MAX_SECONDS, TimeUnit.SECONDS), 0, it -> idsOf(it).equals(ids)),
             Runnable::run);
   }
 
   private static List<Integer> idsOf(List<EventEnvelope> write) {
-    return write.stream().map(it -> (Posted) it.event()).filter(Posted::isIntact).map(Posted::id).toList();
+    return write.stream()
+        .map(it -> (Posted) it.event())
+        .filter(Posted::isIntact)
+        .map(Posted::id)
+        .toList();
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.troupe.bench.events;
-import java.util.Optional;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The work of a contestant in one turn.
@@ -18,6 +18,7 @@ record Load(Kind kind, int perSecond, Optional<Call> call) {
   static Load of(Call call) {
     return new Load(Kind.CALL, 0, Optional.of(call));
   }
+
   /** The node of an entity, as its caller sees it. */
   enum Place {
     ANY,
@@ -62,7 +63,14 @@ record Load(Kind kind, int perSecond, Optional<Call> call) {
 
     Place place() {
       return switch (this) {
-        case EVENTS, BESIDE_A_REPLAY, WITHOUT_SNAPSHOTS, ANSWERS, ANSWERS_UNDER_LEASE, BURST, CALL -> Place.ANY;
+        case EVENTS,
+            BESIDE_A_REPLAY,
+            WITHOUT_SNAPSHOTS,
+            ANSWERS,
+            ANSWERS_UNDER_LEASE,
+            BURST,
+            CALL ->
+            Place.ANY;
         case LOCAL_ANSWERS, LOCAL_ANSWERS_UNDER_LEASE, NEAR_WRITE, NEAR_READ -> Place.NEAR;
         case FAR_WRITE, FAR_READ -> Place.FAR;
       };
@@ -79,7 +87,9 @@ record Load(Kind kind, int perSecond, Optional<Call> call) {
 
   @Override
   public String toString() {
-    return call.isPresent() ? call.get().toString() : kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')
-        + (perSecond == 0 ? "" : " at " + perSecond + " a second");
+    return call.isPresent()
+        ? call.get().toString()
+        : kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+            + (perSecond == 0 ? "" : " at " + perSecond + " a second");
   }
 }

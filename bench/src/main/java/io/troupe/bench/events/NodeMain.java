@@ -1,21 +1,20 @@
 package io.troupe.bench.events;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Collectors;
-import io.troupe.sharding.ShardingStatus;
-import io.troupe.testkit.multijvm.Waiting;
-import io.troupe.bench.driver.Leaders;
-import io.troupe.actors.GroupStatus;
-import com.sun.management.ThreadMXBean;
 
+import com.sun.management.ThreadMXBean;
+import io.troupe.actors.GroupStatus;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
+import io.troupe.bench.driver.Leaders;
 import io.troupe.bench.driver.MeasuredRun;
 import io.troupe.bench.driver.Share;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.ring.Health;
+import io.troupe.testkit.multijvm.Waiting;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The program of one node of {@link ContestantJvms}. A request begins with a {@link Step}. */
 final class NodeMain implements ForkedJvm.Program {
@@ -43,7 +42,9 @@ final class NodeMain implements ForkedJvm.Program {
     PREPARE_CALL,
     /** CALL SECONDS: is answered with the times of such calls, as a {@link Share}. */
     CALL,
-    /** Is answered with the counts of {@link Answers}, the garbage, and the seconds of compiling. */
+    /**
+     * Is answered with the counts of {@link Answers}, the garbage, and the seconds of compiling.
+     */
     COUNTS,
     /** Is answered when each shard of Troupe has its preferred leader. */
     SPREAD,
@@ -64,7 +65,7 @@ final class NodeMain implements ForkedJvm.Program {
   private final Application own;
   private final EntityWorkload workload;
   private final TagReplay replay;
-private @Nullable Calls calls;
+  private @Nullable Calls calls;
   private final int node;
   private final int nodes;
 
@@ -104,8 +105,11 @@ private @Nullable Calls calls;
       case PREPARE_CALL -> after(() -> calls().prepare(Call.parse(words[1])));
       case CALL -> Share.of(calls().run(Call.parse(words[1]), Double.parseDouble(words[2])));
       case COUNTS -> counts();
-      case SPREAD -> after(() -> Waiting.until("the leaders are spread", () -> Leaders.areSpread(status())));
-      case TERMS -> DONE.with(Figure.ELECTIONS, status().replicas().stream().mapToLong(GroupStatus::term).sum());
+      case SPREAD ->
+          after(() -> Waiting.until("the leaders are spread", () -> Leaders.areSpread(status())));
+      case TERMS ->
+          DONE.with(
+              Figure.ELECTIONS, status().replicas().stream().mapToLong(GroupStatus::term).sum());
       case WRITES -> new MeasuredRun(Map.of(), workload.writes());
       case READ_BACK -> {
         for (int other = 1; other < words.length; other++) {
@@ -137,7 +141,9 @@ private @Nullable Calls calls;
     return own.answers()
         .counts()
         .with(Figure.HEAP_BYTES, threads.getTotalThreadAllocatedBytes())
-        .with(Figure.SECONDS, ManagementFactory.getCompilationMXBean().getTotalCompilationTime() / 1e3);
+        .with(
+            Figure.SECONDS,
+            ManagementFactory.getCompilationMXBean().getTotalCompilationTime() / 1e3);
   }
 
   private ShardingStatus status() {

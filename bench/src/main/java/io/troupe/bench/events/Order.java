@@ -27,7 +27,8 @@ record Order(String orderId, long placedAt, List<Item> items) {
       List<byte[]> json = Payloads.json();
       ObjectReader reader = new ObjectMapper().readerFor(Order.class);
       ORDERS = json.stream().map(bytes -> parse(reader, bytes)).toList();
-      LARGE = IntStream.range(0, json.size()).filter(i -> json.get(i).length >= LARGE_BYTES).toArray();
+      LARGE =
+          IntStream.range(0, json.size()).filter(i -> json.get(i).length >= LARGE_BYTES).toArray();
     }
 
     private static Order parse(ObjectReader reader, byte[] json) {

@@ -58,7 +58,8 @@ final class Pages {
   /** Starts the type with the view on one node of Troupe. An entity's event names its number. */
   static void start(ReplicatedSharding sharding) {
     sharding.init(
-        Entity.of(TYPE, it -> new Account(PersistenceId.of(TYPE.name(), it.getEntityId()), 0, false)),
+        Entity.of(
+            TYPE, it -> new Account(PersistenceId.of(TYPE.name(), it.getEntityId()), 0, false)),
         DurableEffects.ofEvents(TYPE, Account.Posted.class, Account.State.class)
             .view(
                 VIEW,
@@ -83,13 +84,16 @@ final class Pages {
         views
             .read(VIEW.from(ViewKey.of(from)).limit(limit))
             .thenApply(page ->
-                page.rows().stream().map(it -> new Row(it.key().number(0), it.entityId(), it.value())).toList());
+                page.rows().stream()
+                    .map(it -> new Row(it.key().number(0), it.entityId(), it.value()))
+                    .toList());
   }
 
   private static Reader fillTable(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("create table listed (key bigint primary key, entity text, value text)");
-      try (PreparedStatement insert = connection.prepareStatement("insert into listed values (?, ?, ?)")) {
+      try (PreparedStatement insert =
+          connection.prepareStatement("insert into listed values (?, ?, ?)")) {
         for (int key = 0; key < ROWS; key++) {
           Row row = Row.of(key);
           insert.setLong(1, row.key());

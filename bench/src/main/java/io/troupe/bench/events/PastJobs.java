@@ -64,9 +64,7 @@ final class PastJobs {
               entity,
               DurableEffects.ofEvents(TYPE, Account.Posted.class, Account.State.class)
                   .view(
-                      VIEW,
-                      (state, rows) ->
-                          rows.put(ViewKey.of(state.lastId()), state.count())));
+                      VIEW, (state, rows) -> rows.put(ViewKey.of(state.lastId()), state.count())));
     } else {
       ReplicatedSharding.get(system).init(entity);
     }

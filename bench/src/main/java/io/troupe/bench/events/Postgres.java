@@ -1,5 +1,4 @@
 package io.troupe.bench.events;
-import java.util.stream.Collectors;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A primary server and its streaming standbys, one of which must have synced each commit. */
@@ -158,13 +158,16 @@ public final class Postgres implements AutoCloseable {
   /** Returns the version and the settings that decide the result, as the primary tells them. */
   String settings() {
     String tuned =
-        settings.stream().map(it -> "'" + it.substring(0, it.indexOf('=')) + "'").collect(Collectors.joining(", "));
+        settings.stream()
+            .map(it -> "'" + it.substring(0, it.indexOf('=')) + "'")
+            .collect(Collectors.joining(", "));
     return primary.execute(
         """
         select string_agg(name || '=' || current_setting(name), ', ' order by name)
         from pg_settings
         where name in ('server_version', 'fsync', 'synchronous_commit', 'full_page_writes', %s)
-        """.formatted(tuned));
+        """
+            .formatted(tuned));
   }
 
   @Override

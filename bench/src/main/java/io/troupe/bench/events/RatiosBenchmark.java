@@ -46,10 +46,16 @@ public final class RatiosBenchmark extends ContestBenchmark {
   @Option(names = "--rates", split = ",", description = "Events a second that RATES offers.")
   private List<Integer> rates = EventTables.RATES;
 
-  @Option(names = "--refine", description = "How often RATES halves the gap above each highest rate.")
+  @Option(
+      names = "--refine",
+      description = "How often RATES halves the gap above each highest rate.")
   private int refinements = 3;
 
-  @Option(names = "--calls", split = ",", converter = CallConverter.class, description = "Of CALLS, each as KIND:SIZE.")
+  @Option(
+      names = "--calls",
+      split = ",",
+      converter = CallConverter.class,
+      description = "Of CALLS, each as KIND:SIZE.")
   private List<Call> calls = Call.all();
 
   private final Table table = new Table().text("measure");
@@ -83,11 +89,17 @@ public final class RatiosBenchmark extends ContestBenchmark {
       contest.start(contestant, LatencyCurves.WARM_UP, warmupSeconds);
     }
     row("time until the warm-up ends, s", Figure.SECONDS, it -> List.of(contest.warmUpOf(it)));
-    row("CPU of the compilers until then, s", Figure.COMPILER_SECONDS, it -> List.of(contest.warmUpOf(it)));
+    row(
+        "CPU of the compilers until then, s",
+        Figure.COMPILER_SECONDS,
+        it -> List.of(contest.warmUpOf(it)));
     for (Part part : EnumSet.copyOf(parts)) {
       switch (part) {
         case LIGHT -> measureLightLoad(contest);
-        case IDLE -> row("CPU of an idle node, % of a core", Figure.IDLE_PERCENT, turnsOf(contest.idle(seconds)));
+        case IDLE ->
+            row(
+                "CPU of an idle node, % of a core",
+                Figure.IDLE_PERCENT, turnsOf(contest.idle(seconds)));
         case RATES -> measureRates(contest);
         case FULL -> measureFullLoad(contest);
         case CALLS -> measureCalls(contest);
@@ -98,7 +110,10 @@ public final class RatiosBenchmark extends ContestBenchmark {
 
   private void measureLightLoad(Contest contest) throws RunFailed, IOException {
     contest.warmUpFurther(entries(LIGHT_LOAD), warmupSeconds);
-    row("CPU for an event at 200 a second, µs", Figure.CPU_MICROS, compare(contest, LIGHT_LOAD, seconds));
+    row(
+        "CPU for an event at 200 a second, µs",
+        Figure.CPU_MICROS,
+        compare(contest, LIGHT_LOAD, seconds));
   }
 
   private void measureRates(Contest contest) throws RunFailed, IOException {
@@ -111,7 +126,8 @@ public final class RatiosBenchmark extends ContestBenchmark {
   }
 
   private void measureFullLoad(Contest contest) throws RunFailed, IOException {
-    var turns = compare(contest, Load.atFullSpeed(Load.Kind.EVENTS), seconds * EventTables.LONG_TURN);
+    var turns =
+        compare(contest, Load.atFullSpeed(Load.Kind.EVENTS), seconds * EventTables.LONG_TURN);
     row("events a second at full load", Figure.RATE, turns);
     row("CPU for an event at full load, µs", Figure.CPU_MICROS, turns);
     row("garbage for an event at full load, bytes", Figure.HEAP_BYTES, turns);
@@ -121,7 +137,10 @@ public final class RatiosBenchmark extends ContestBenchmark {
     for (Call call : calls) {
       Load load = Load.of(call);
       contest.warmUpFurther(entries(load), warmupSeconds * SHARE_OF_A_CALL);
-      row(call.title() + ", ms", Figure.P50_MILLIS, compare(contest, load, seconds * SHARE_OF_A_CALL));
+      row(
+          call.title() + ", ms",
+          Figure.P50_MILLIS,
+          compare(contest, load, seconds * SHARE_OF_A_CALL));
     }
   }
 
@@ -129,8 +148,8 @@ public final class RatiosBenchmark extends ContestBenchmark {
     return contestants.stream().map(it -> new Entry(it, load)).toList();
   }
 
-  private Function<Contestant, List<MeasuredRun>> compare(Contest contest, Load load, double turnSeconds)
-      throws RunFailed, IOException {
+  private Function<Contestant, List<MeasuredRun>> compare(
+      Contest contest, Load load, double turnSeconds) throws RunFailed, IOException {
     return turnsOf(contest.compare(entries(load), turnSeconds)).compose(it -> new Entry(it, load));
   }
 
@@ -147,7 +166,8 @@ public final class RatiosBenchmark extends ContestBenchmark {
     List<Object> row = new ArrayList<>(List.of(measure));
     contestants.forEach(it -> row.add(figure.show(Sample.of(turns.apply(it), figure).median())));
     for (Contestant contestant : allButLast()) {
-      Sample ratios = Sample.ofRatios(turns.apply(contestant), turns.apply(contestants.getLast()), figure);
+      Sample ratios =
+          Sample.ofRatios(turns.apply(contestant), turns.apply(contestants.getLast()), figure);
       row.add(Double.isFinite(ratios.median()) ? ratios.medianAndRange() : "");
     }
     table.row(row.toArray());

@@ -33,7 +33,6 @@ import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
  */
 public final class TagReplay {
   private static final long MAX_MINUTES = 10;
-  
 
   private final ActorSystem<?> system;
   private final Store store;

@@ -62,7 +62,9 @@ final class Teller extends EventSourcedBehavior<Teller.Command, Teller.Event, Te
       troupe.init(
           entity,
           DurableEffects.ofEvents(TYPE, Event.class, State.class)
-              .on(Paid.class, (_, paid, out) -> credit(paid, (to, credit) -> out.send(TYPE, to, credit))));
+              .on(
+                  Paid.class,
+                  (_, paid, out) -> credit(paid, (to, credit) -> out.send(TYPE, to, credit))));
     } else {
       sharding.init(entity);
     }
@@ -88,7 +90,10 @@ final class Teller extends EventSourcedBehavior<Teller.Command, Teller.Event, Te
                   .persist(ids.stream().<Event>map(id -> new Booked(key, Order.of(id))).toList())
                   .thenReply(replyTo, State::count);
           case Pay(Paid paid, ActorRef<Long> replyTo) ->
-              Effect().persist(paid).thenRun(() -> tellReceivers(paid)).thenReply(replyTo, State::count);
+              Effect()
+                  .persist(paid)
+                  .thenRun(() -> tellReceivers(paid))
+                  .thenReply(replyTo, State::count);
           case Credit(int id, ActorRef<Credited> listener) -> {
             Credited credited = new Credited(id, entityId);
             yield Effect().persist(credited).thenRun(() -> listener.tell(credited));
@@ -105,6 +110,7 @@ final class Teller extends EventSourcedBehavior<Teller.Command, Teller.Event, Te
   @Override
   public EventHandler<State, Event> eventHandler() {
     return (state, event) ->
-        new State(state.count() + 1, event instanceof Booked booked ? booked.key() : state.lastKey());
+        new State(
+            state.count() + 1, event instanceof Booked booked ? booked.key() : state.lastKey());
   }
 }

@@ -2,12 +2,12 @@ package io.troupe.bench.events;
 
 import io.troupe.bench.events.Teller.Credited;
 import io.troupe.sharding.ReplicatedSharding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,7 +61,10 @@ final class TellerCalls {
         sharding instanceof ReplicatedSharding troupe
             ? troupe.entityRefOnce(Teller.TYPE, prefix + teller, key)
             : sharding.entityRefFor(Teller.TYPE, prefix + teller);
-    return counted(teller, newEvents, entity.ask(replyTo -> new Teller.Book(key, ids, replyTo), Accounts.ASK_TIMEOUT));
+    return counted(
+        teller,
+        newEvents,
+        entity.ask(replyTo -> new Teller.Book(key, ids, replyTo), Accounts.ASK_TIMEOUT));
   }
 
   private CompletionStage<Long> counted(int teller, int newEvents, CompletionStage<Long> reply) {
@@ -113,8 +116,11 @@ final class TellerCalls {
       int id = Order.randomId();
       int teller = number % TELLERS;
       List<String> to =
-          IntStream.range(0, receivers).mapToObj(i -> prefix + "receiver" + (id % TELLERS + i)).toList();
-      Set<Credited> expected = to.stream().map(it -> new Credited(id, it)).collect(Collectors.toSet());
+          IntStream.range(0, receivers)
+              .mapToObj(i -> prefix + "receiver" + (id % TELLERS + i))
+              .toList();
+      Set<Credited> expected =
+          to.stream().map(it -> new Credited(id, it)).collect(Collectors.toSet());
       CompletableFuture<List<Credited>> credits = expectCredits();
       Teller.Paid payment = new Teller.Paid(id, to, listener);
       CompletionStage<Long> paid =

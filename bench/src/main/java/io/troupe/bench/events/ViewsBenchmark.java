@@ -329,11 +329,7 @@ public final class ViewsBenchmark extends Benchmark {
     postOnce(start(troupe, "filler", view.name(), entities, Optional.empty()), entities);
     Views views = Views.get(troupe.system(0));
     long start = System.nanoTime();
-    start(
-        troupe,
-        view,
-        1,
-        (state, rows) -> rows.put(ViewKey.of(state.lastId()), state.count()));
+    start(troupe, view, 1, (state, rows) -> rows.put(ViewKey.of(state.lastId()), state.count()));
     views
         .whenReady(
             view,

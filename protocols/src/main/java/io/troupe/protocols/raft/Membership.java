@@ -81,7 +81,9 @@ final class Membership {
 
   /** Returns whether the members are three voters, this replica among them, and nobody else. */
   boolean hasThreeVoters() {
-    return members.stage() == Members.Stage.SETTLED && members.voters().size() == 3 && peers.size() == 2;
+    return members.stage() == Members.Stage.SETTLED
+        && members.voters().size() == 3
+        && peers.size() == 2;
   }
 
   /** Returns all other members, also those that do not count. */

@@ -1,10 +1,10 @@
 package io.troupe.protocols.raft;
-import java.time.Duration;
 
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.InternalApi;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

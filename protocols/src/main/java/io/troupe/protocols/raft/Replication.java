@@ -621,8 +621,7 @@ final class Replication {
     List<Frame> frames = context.log().read(next, maxFrames, context.settings.maxMessageBytes());
     boolean isPermitted =
         next > context.commitIndex()
-            || permit.tryAcquire(
-                peer.id, frames.stream().mapToLong(Frame::sizeBytes).sum());
+            || permit.tryAcquire(peer.id, frames.stream().mapToLong(Frame::sizeBytes).sum());
     return isPermitted ? List.copyOf(frames) : List.of();
   }
 

@@ -1,12 +1,11 @@
 package io.troupe.actors.internal.node;
-import io.troupe.protocols.raft.WriteLatencies;
-import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.ElectionStagger;
+import io.troupe.actors.internal.group.FramePacer;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
@@ -27,6 +26,7 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.protocols.raft.WriteLatencies;
 import io.troupe.protocols.support.Promises;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +58,11 @@ final class GroupActors {
   private final NodeResources resources;
 
   GroupActors(
-      TroupeSettings settings, Surroundings surroundings, Scheduler scheduler, FramePacer.Timer timer, BulkRoad bulk) {
+      TroupeSettings settings,
+      Surroundings surroundings,
+      Scheduler scheduler,
+      FramePacer.Timer timer,
+      BulkRoad bulk) {
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
     this.resources =
@@ -70,7 +74,9 @@ final class GroupActors {
             bulk,
             new Deadlines(scheduler, surroundings::nanoTime),
             new ElectionStagger(surroundings.nanoTime()),
-            new FramePacer(timer, surroundings::nanoTime, surroundings.batchInterval(FramePacer.MAX_INTERVAL)), new WriteLatencies());
+            new FramePacer(
+                timer, surroundings::nanoTime, surroundings.batchInterval(FramePacer.MAX_INTERVAL)),
+            new WriteLatencies());
   }
 
   Optional<CopyProgress> copyProgress() {

@@ -1,5 +1,4 @@
 package io.troupe.actors.internal.node;
-import io.troupe.actors.internal.group.FramePacer;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.Group;
@@ -11,6 +10,7 @@ import io.troupe.actors.SynodSpec;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.group.FramePacer;
 import io.troupe.actors.internal.pekko.NodeContract;
 import io.troupe.actors.internal.transport.BulkRoad;
 import io.troupe.actors.internal.transport.MetNode;

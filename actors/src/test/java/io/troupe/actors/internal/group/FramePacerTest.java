@@ -74,7 +74,8 @@ class FramePacerTest {
   @Test
   void a_busy_leader_cannot_put_off_the_turn_of_another() {
     framesQueueFor(Duration.ofSeconds(1));
-    assertThat(List.of(asks(a), asks(a), asks(b), asks(a))).containsExactly(true, true, false, false);
+    assertThat(List.of(asks(a), asks(a), asks(b), asks(a)))
+        .containsExactly(true, true, false, false);
 
     time.pass(FramePacer.MAX_INTERVAL);
 

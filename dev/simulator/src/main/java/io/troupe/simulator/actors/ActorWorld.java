@@ -203,8 +203,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   /** Draws such an interval: the usual one for half of the nodes, and else up to twice as much. */
   final Duration drawBatchInterval(NodeId node, Duration usual) {
-    RandomGenerator choice = new Seed(setup.recipe().seed()).stream("batch interval of " + usual + " at " + node);
-    return choice.nextBoolean() ? usual : Duration.ofMillis(choice.nextLong(1, 2 * usual.toMillis()));
+    RandomGenerator choice =
+        new Seed(setup.recipe().seed()).stream("batch interval of " + usual + " at " + node);
+    return choice.nextBoolean()
+        ? usual
+        : Duration.ofMillis(choice.nextLong(1, 2 * usual.toMillis()));
   }
 
   /** Returns what shuffles and delays the turns of a process's actors, if anything does. */

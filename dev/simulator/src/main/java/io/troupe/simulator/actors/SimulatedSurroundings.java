@@ -1,5 +1,4 @@
 package io.troupe.simulator.actors;
-import java.time.Duration;
 
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.database.StateDatabase;
@@ -10,6 +9,7 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,4 @@
 package io.troupe.simulator.raft;
-import java.util.random.RandomGenerator;
-import java.time.Duration;
 
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
@@ -11,9 +9,11 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.support.Promises;
 import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.SimulatedNode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** A node of a Raft group. Its disk holds snapshots beside the journal. */

@@ -1,5 +1,4 @@
 package io.troupe.simulator.raft;
-import io.troupe.protocols.raft.WriteLatencies;
 
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
@@ -12,6 +11,7 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.raft.RaftSettings;
 import io.troupe.protocols.raft.RoleKind;
+import io.troupe.protocols.raft.WriteLatencies;
 import io.troupe.protocols.support.Promises;
 import java.util.List;
 import java.util.random.RandomGenerator;

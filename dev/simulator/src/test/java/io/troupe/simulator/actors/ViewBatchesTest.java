@@ -99,11 +99,15 @@ class ViewBatchesTest extends StoreSteps {
   private long shardsThatAPageAsksItself() {
     List<Long> before = world.shardsAt(0).stream().map(Shard::readCount).toList();
     assertWhole(read(), "old");
-    return world.shardsAt(0).stream().filter(it -> it.readCount() > before.get(it.number())).count();
+    return world.shardsAt(0).stream()
+        .filter(it -> it.readCount() > before.get(it.number()))
+        .count();
   }
 
   private long shardsLedByTheFirstNode() {
-    return world.shardsAt(0).stream().filter(it -> it.preferredLeader().equals(world.nodes().getFirst())).count();
+    return world.shardsAt(0).stream()
+        .filter(it -> it.preferredLeader().equals(world.nodes().getFirst()))
+        .count();
   }
 
   private CompletableFuture<ViewPage<String>> read() {
@@ -111,7 +115,10 @@ class ViewBatchesTest extends StoreSteps {
   }
 
   private void assertWhole(CompletableFuture<ViewPage<String>> page, String value) {
-    assertThat(world.get(page).rows()).extracting(ViewRow::value).hasSize(ENTITIES).containsOnly(value);
+    assertThat(world.get(page).rows())
+        .extracting(ViewRow::value)
+        .hasSize(ENTITIES)
+        .containsOnly(value);
   }
 
   private void writeAll(String value) {

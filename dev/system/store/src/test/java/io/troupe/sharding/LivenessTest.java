@@ -27,7 +27,7 @@ class LivenessTest {
           "troupe-health",
           "troupe-cuts",
           "troupe-offsets",
-"troupe-views",
+          "troupe-views",
           "troupe-scan",
           "troupe-refill",
           "troupe-maintenance",

@@ -1,5 +1,4 @@
 package io.troupe.sharding.internal.node;
-import io.troupe.sharding.internal.shard.client.ViewBatches;
 
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
@@ -21,6 +20,7 @@ import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.PromiseRounds;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.client.ViewBatches;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
@@ -44,7 +44,7 @@ public final class ShardAccess {
   private final MigrationGate migrationGate;
   private final LargeItems largeItems;
   private final PromiseRounds promises;
-private final ViewBatches viewBatches;
+  private final ViewBatches viewBatches;
   private final LeaderWork leaderWork;
   private final BackgroundRecoveries recoveries;
   private final HostedEntities hosted = new HostedEntities();
@@ -68,7 +68,7 @@ private final ViewBatches viewBatches;
             Math.max(shared.settings().uploadBytesInHeap(), shared.settings().maxObjectBytes()));
     this.promises = new PromiseRounds(system, shared, this::placedNow);
     this.viewBatches = new ViewBatches(system, shared, this::placedNow);
-this.leaderWork = new LeaderWork(system, shared);
+    this.leaderWork = new LeaderWork(system, shared);
     this.recoveries =
         new BackgroundRecoveries(
             shared.pace(), new RecoveryPermits(system.classicSystem()), Steps.of(system));
@@ -81,7 +81,7 @@ this.leaderWork = new LeaderWork(system, shared);
     this.restoreGate = real.restoreGate;
     this.largeItems = real.largeItems;
     this.promises = real.promises;
-this.viewBatches = real.viewBatches;
+    this.viewBatches = real.viewBatches;
     this.leaderWork = real.leaderWork;
     this.recoveries = real.recoveries;
     shards.thenAccept(known -> {
@@ -234,7 +234,8 @@ this.viewBatches = real.viewBatches;
 
   /** Returns the way to the promises that the leaders of shards give about offsets. */
   public PromiseRounds promises() {
-    return promises; }
+    return promises;
+  }
 
   /** Returns what reads a view in many shards, with one message to each node. */
   public ViewBatches viewBatches() {

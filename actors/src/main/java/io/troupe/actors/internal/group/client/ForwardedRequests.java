@@ -28,7 +28,8 @@ public final class ForwardedRequests {
     return switch (forwarded.kind()) {
       case WRITE -> Optional.of(new Request.Write(forwarded.content(), replyTo, context.now()));
       case READ -> read(forwarded.content(), replyTo);
-      case READ_INDEX -> Optional.of(Request.ReadIndex.decode(forwarded.content(), replyTo, context.now()));
+      case READ_INDEX ->
+          Optional.of(Request.ReadIndex.decode(forwarded.content(), replyTo, context.now()));
       case CHANGE_MEMBERS -> change(forwarded.content(), replyTo);
     };
   }

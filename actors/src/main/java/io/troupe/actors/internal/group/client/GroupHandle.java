@@ -291,7 +291,8 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
           }
           CompletableFuture<Members> told = new CompletableFuture<>();
           callers.tell(
-              new Request.ReadIndex(new MembersReply(id(), told), surroundings.nanoTime(), /* isWatched= */ false));
+              new Request.ReadIndex(
+                  new MembersReply(id(), told), surroundings.nanoTime(), /* isWatched= */ false));
           return told;
         });
   }

@@ -109,6 +109,7 @@ public sealed interface Request extends ClientCommand {
     Bytes encoded() {
       return isWatched ? WATCHED : Bytes.EMPTY;
     }
+
     @Override
     public int sizeBytes() {
       return 0;

@@ -1,10 +1,10 @@
 package io.troupe.actors.internal.group.replica;
-import io.troupe.actors.internal.group.client.RemoteReply;
 
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.client.ClientCommand;
+import io.troupe.actors.internal.group.client.RemoteReply;
 import io.troupe.actors.internal.group.client.ReplyTo;
 import io.troupe.actors.internal.group.client.Request;
 import io.troupe.actors.internal.group.machine.MachineCommand;

@@ -8,8 +8,8 @@ import io.troupe.actors.internal.group.client.Request;
 import java.util.Optional;
 
 /**
- * A leader gathers its requests into frames and rounds of reads. The first request asks for a flush at
- * the end of the node's cycle.
+ * A leader gathers its requests into frames and rounds of reads. The first request asks for a flush
+ * at the end of the node's cycle.
  */
 record LeaderRole(
     GroupContext context,

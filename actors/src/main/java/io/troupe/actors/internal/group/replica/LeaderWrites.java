@@ -1,7 +1,7 @@
 package io.troupe.actors.internal.group.replica;
-import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.Codec;
+import io.troupe.actors.internal.group.FramePacer;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.internal.group.client.ReplyTo;
@@ -70,7 +70,9 @@ final class LeaderWrites {
       RaftReplica raft,
       Consumer<RaftInput> step,
       RequestRouter router,
-      ReplicaData data, FramePacer pacer, FramePacer.Proposer proposer) {
+      ReplicaData data,
+      FramePacer pacer,
+      FramePacer.Proposer proposer) {
     this.context = context;
     this.commands = commands;
     this.raft = raft;

@@ -65,7 +65,8 @@ final class MemberCheck {
     if (!isAsking && raft.leader().isEmpty()) {
       isAsking = true;
       router.forward(
-          new Request.ReadIndex(new Answer(heard), context.now(), /* isWatched= */ false), router.searchTarget());
+          new Request.ReadIndex(new Answer(heard), context.now(), /* isWatched= */ false),
+          router.searchTarget());
     }
   }
 

@@ -1,13 +1,13 @@
 package io.troupe.actors.internal.group.replica;
-import io.troupe.protocols.raft.WriteLatencies;
-import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.ElectionStagger;
+import io.troupe.actors.internal.group.FramePacer;
 import io.troupe.actors.internal.group.log.LogBudget;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
 import io.troupe.actors.internal.transport.BulkRoad;
+import io.troupe.protocols.raft.WriteLatencies;
 
 /**
  * The limits and timers that all replicas of a node share.
@@ -21,4 +21,5 @@ public record NodeResources(
     BulkRoad bulk,
     Deadlines deadlines,
     ElectionStagger elections,
-    FramePacer pacer, WriteLatencies latencies) {}
+    FramePacer pacer,
+    WriteLatencies latencies) {}

@@ -111,7 +111,14 @@ final class Replica {
     this.reads = new LeaderReads(context, self, peers, raft, step, router, data.machine(), recent);
     LeaderWrites writes =
         new LeaderWrites(
-            context, setup.group().commands(), raft, step, router, data, setup.node().pacer(), timer);
+            context,
+            setup.group().commands(),
+            raft,
+            step,
+            router,
+            data,
+            setup.node().pacer(),
+            timer);
     this.follower = new FollowerRole(raft, router, followerReads, timer);
     this.candidate = new CandidateRole(router);
     this.leader = new LeaderRole(context, writes, reads, membersChange, handOver, router, timer);
@@ -197,7 +204,9 @@ final class Replica {
     if (!(message.message() instanceof RaftMessage.TimeoutNow && data.machine().isUnfitToLead())) {
       progress(new RaftInput.Received(message.from(), message.header(), message.message()));
     }
-    if (users.isWatched() && message.message() instanceof RaftMessage.AppendEntries append && !append.frames().isEmpty()) {
+    if (users.isWatched()
+        && message.message() instanceof RaftMessage.AppendEntries append
+        && !append.frames().isEmpty()) {
       watchNotice.sendIfDue();
     }
   }

@@ -1,5 +1,4 @@
 package io.troupe.actors.internal.group.replica;
-import java.time.Duration;
 
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.BrokenReplicaException;
@@ -25,6 +24,7 @@ import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.support.Promises;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;

@@ -1,10 +1,10 @@
 package io.troupe.actors.internal.group.replica;
-import io.troupe.actors.internal.group.FramePacer;
 
 import io.troupe.actors.internal.cycle.CyclePool;
 import io.troupe.actors.internal.cycle.Step;
 import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.ElectionStagger;
+import io.troupe.actors.internal.group.FramePacer;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import org.apache.pekko.actor.typed.ActorRef;

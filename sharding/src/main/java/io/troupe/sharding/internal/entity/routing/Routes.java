@@ -125,9 +125,12 @@ public final class Routes {
     }
     Shard shard = shards.all().get(number);
     long now = backlog.nowNanos();
-    Duration interval = shard.isHere() && !isWaitedFor ? REPLICA_CHECK_INTERVAL : LEADER_CHECK_INTERVAL;
+    Duration interval =
+        shard.isHere() && !isWaitedFor ? REPLICA_CHECK_INTERVAL : LEADER_CHECK_INTERVAL;
     boolean isDue =
-        leadership.leader().isEmpty() ? !shard.isHere() : now - interval.toNanos() >= destination.soughtNanos;
+        leadership.leader().isEmpty()
+            ? !shard.isHere()
+            : now - interval.toNanos() >= destination.soughtNanos;
     if (isDue && !destination.isSeeking) {
       destination.soughtNanos = now;
       destination.isSeeking = true;

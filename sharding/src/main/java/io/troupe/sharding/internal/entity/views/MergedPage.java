@@ -1,5 +1,4 @@
 package io.troupe.sharding.internal.entity.views;
-import java.util.Iterator;
 
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.base.ViewKeys;
@@ -7,6 +6,7 @@ import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.Listing;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,15 +50,21 @@ final class MergedPage {
   }
 
   static CompletionStage<MergedRows> read(List<Part> parts, PageRequest request, Steps steps) {
-    return read(parts, (range, limit) -> parts.stream().map(it -> it.read(range, limit)).toList(), request, steps);
+    return read(
+        parts,
+        (range, limit) -> parts.stream().map(it -> it.read(range, limit)).toList(),
+        request,
+        steps);
   }
 
   /** Does the same, with another way to ask the parts for the first time. */
-  static CompletionStage<MergedRows> read(List<Part> parts, AllParts all, PageRequest request, Steps steps) {
+  static CompletionStage<MergedRows> read(
+      List<Part> parts, AllParts all, PageRequest request, Steps steps) {
     MergedPage page = new MergedPage(request);
     parts.forEach(part -> page.open.put(part, request));
     return page.await(all.read(request.rest(), page.limitOfPart()))
-        .thenCompose(goesOn -> goesOn ? steps.repeat(page::round) : CompletableFuture.completedStage(false))
+        .thenCompose(
+            goesOn -> goesOn ? steps.repeat(page::round) : CompletableFuture.completedStage(false))
         .thenApply(_ -> page.result());
   }
 
@@ -73,7 +79,8 @@ final class MergedPage {
 
   private CompletionStage<Boolean> round() {
     int limit = limitOfPart();
-    return await(open.entrySet().stream().map(it -> it.getKey().read(it.getValue().rest(), limit)).toList());
+    return await(
+        open.entrySet().stream().map(it -> it.getKey().read(it.getValue().rest(), limit)).toList());
   }
 
   /** Takes a listing of each open part, in their order, and says whether a part is still open. */

@@ -1,12 +1,11 @@
 package io.troupe.sharding.internal.entity.views;
-import io.troupe.sharding.internal.shard.client.ViewBatches;
 
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.base.ViewKeys;
-import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.ReadView;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.ViewBatches;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,12 +31,20 @@ final class PageAttempt {
 
   private PageAttempt(List<Shard> shards, ReadView query, Collection<String> types) {
     this.shards = shards;
-    this.queries = types.stream().map(type -> query.toBuilder().setType(type).setWantsOtherTypes(true).build()).toList();
+    this.queries =
+        types.stream()
+            .map(type -> query.toBuilder().setType(type).setWantsOtherTypes(true).build())
+            .toList();
   }
 
   /** Returns the page; empty if some shard lacks rows. */
   static CompletionStage<Optional<MergedRows>> read(
-      List<Shard> shards, String view, Collection<String> types, PageRequest request, ViewBatches batches, Steps steps) {
+      List<Shard> shards,
+      String view,
+      Collection<String> types,
+      PageRequest request,
+      ViewBatches batches,
+      Steps steps) {
     return read(
         shards,
         ReadView.newBuilder().setView(view).setIsDescending(request.isDescending()).build(),
@@ -47,7 +54,11 @@ final class PageAttempt {
 
   /** Returns the number of rows in a range; empty if some shard lacks rows. */
   static CompletionStage<Optional<Long>> count(
-      List<Shard> shards, String view, Collection<String> types, ViewKeys.Range range, Steps steps) {
+      List<Shard> shards,
+      String view,
+      Collection<String> types,
+      ViewKeys.Range range,
+      Steps steps) {
     return read(
         shards,
         ReadView.newBuilder().setView(view).setOnlyCounts(true).build(),
@@ -56,7 +67,10 @@ final class PageAttempt {
   }
 
   private static <T> CompletionStage<Optional<T>> read(
-      List<Shard> shards, ReadView query, Collection<String> types, Function<PageAttempt, CompletionStage<T>> result) {
+      List<Shard> shards,
+      ReadView query,
+      Collection<String> types,
+      Function<PageAttempt, CompletionStage<T>> result) {
     PageAttempt attempt = new PageAttempt(shards, query, types);
     return result
         .apply(attempt)
@@ -75,7 +89,8 @@ final class PageAttempt {
     List<MergedPage.Part> parts = new ArrayList<>();
     for (Shard shard : shards) {
       for (ReadView query : queries) {
-        parts.add((range, limit) -> ViewBatches.read(shard, within(query, range, limit)).thenApply(this::note));
+        parts.add((range, limit) ->
+            ViewBatches.read(shard, within(query, range, limit)).thenApply(this::note));
       }
     }
     return parts;

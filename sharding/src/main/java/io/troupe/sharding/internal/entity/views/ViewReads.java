@@ -128,7 +128,10 @@ public final class ViewReads {
   /** Reads a page of a view, from the given types and from all others that the shards name. */
   public CompletionStage<MergedRows> rows(
       String view, Collection<String> types, PageRequest request) {
-    return whenOpen(view, types, shards -> PageAttempt.read(shards, view, types, request, access.viewBatches(), steps));
+    return whenOpen(
+        view,
+        types,
+        shards -> PageAttempt.read(shards, view, types, request, access.viewBatches(), steps));
   }
 
   /** Counts the rows that {@link #rows} would give on all pages from this one. */

@@ -114,7 +114,8 @@ final class LargeWrites {
    * @param trustsOrder whether the last piece goes with the others. Once pieces have overtaken each
    *     other, it waits until all others are committed
    */
-  private CompletionStage<Reply> sendFrom(int first, ByteString encoded, ByteString id, boolean trustsOrder) {
+  private CompletionStage<Reply> sendFrom(
+      int first, ByteString encoded, ByteString id, boolean trustsOrder) {
     int last = (encoded.size() - 1) / PIECE_BYTES;
     if (first == last) {
       return sendPiece(last, encoded, id);
@@ -123,7 +124,9 @@ final class LargeWrites {
     int share = (int) Math.max(1, (long) PIECES_TOGETHER * encoded.size() / waiting);
     int end = Math.min(first + share, trustsOrder ? last + 1 : last);
     List<CompletableFuture<Reply>> replies =
-        IntStream.range(first, end).mapToObj(piece -> sendPiece(piece, encoded, id).toCompletableFuture()).toList();
+        IntStream.range(first, end)
+            .mapToObj(piece -> sendPiece(piece, encoded, id).toCompletableFuture())
+            .toList();
     return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
         .thenCompose(_ -> {
           if (end > last && !isLost(replies.getLast().join())) {

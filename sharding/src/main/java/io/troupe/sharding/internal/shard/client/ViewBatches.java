@@ -1,32 +1,12 @@
 package io.troupe.sharding.internal.shard.client;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.base.RemoteActors;
 import io.troupe.sharding.internal.base.ShardingDispatcher;
 import io.troupe.sharding.internal.base.SystemActors;
-import io.troupe.sharding.internal.proto.store.PromiseMessage;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import troupe.shaded.protobuf.InvalidProtocolBufferException;
-import troupe.shaded.protobuf.CodedOutputStream;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import io.troupe.actors.spi.Feature;
-import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.views.Listing;
@@ -34,10 +14,28 @@ import io.troupe.sharding.internal.proto.views.ReadView;
 import io.troupe.sharding.internal.proto.views.ShardListing;
 import io.troupe.sharding.internal.proto.views.ViewBatch;
 import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.CodedOutputStream;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /**
  * Reads a view in many shards, with one message to each node that leads some of them, and answers
@@ -73,7 +71,8 @@ public final class ViewBatches {
    *
    * @param ownShards empty until they are placed
    */
-  public ViewBatches(ActorSystem<?> system, Shard.Shared shared, Supplier<Optional<Shards>> ownShards) {
+  public ViewBatches(
+      ActorSystem<?> system, Shard.Shared shared, Supplier<Optional<Shards>> ownShards) {
     this.host = ReplicaHost.get(system);
     this.shared = shared;
     this.ownShards = ownShards;
@@ -100,14 +99,19 @@ public final class ViewBatches {
             answer == null
                 ? read(shard, query)
                 : answer.thenCompose(found ->
-                    found.containsKey(place) ? CompletableFuture.completedStage(found.get(place)) : read(shard, query)));
+                    found.containsKey(place)
+                        ? CompletableFuture.completedStage(found.get(place))
+                        : read(shard, query)));
       }
     }
     return listings;
   }
 
-  /** Returns the answer of each shard's leader, by the shard's number, if another node was asked. */
-  private Map<Integer, CompletionStage<Map<Place, Listing>>> askLeaders(List<Shard> shards, List<ReadView> queries) {
+  /**
+   * Returns the answer of each shard's leader, by the shard's number, if another node was asked.
+   */
+  private Map<Integer, CompletionStage<Map<Place, Listing>>> askLeaders(
+      List<Shard> shards, List<ReadView> queries) {
     if (!isPathTrusted
         || !shared.compatibility().supports(Feature.VIEW_BATCHES)
         || queries.stream().anyMatch(query -> query.getLimit() > MAX_ROWS_OF_SHARD)) {
@@ -115,7 +119,10 @@ public final class ViewBatches {
     }
     Map<NodeId, List<Integer>> byLeader = new LinkedHashMap<>();
     for (Shard shard : shards) {
-      shard.leader().ifPresent(it -> byLeader.computeIfAbsent(it, _ -> new ArrayList<>()).add(shard.number()));
+      shard
+          .leader()
+          .ifPresent(
+              it -> byLeader.computeIfAbsent(it, _ -> new ArrayList<>()).add(shard.number()));
     }
     Map<Integer, CompletionStage<Map<Place, Listing>>> answers = new HashMap<>();
     byLeader.forEach((node, numbers) -> {
@@ -127,22 +134,31 @@ public final class ViewBatches {
     return answers;
   }
 
-  private CompletionStage<Map<Place, Listing>> ask(NodeId node, List<Integer> shards, List<ReadView> queries) {
+  private CompletionStage<Map<Place, Listing>> ask(
+      NodeId node, List<Integer> shards, List<ReadView> queries) {
     long number = questions.incrementAndGet();
     CompletableFuture<List<ShardListing>> answer = new CompletableFuture<>();
-    Cancellable timer = shared.scheduler().scheduleOnce(TIMEOUT, () -> answer.complete(List.of()), shared.executor());
+    Cancellable timer =
+        shared
+            .scheduler()
+            .scheduleOnce(TIMEOUT, () -> answer.complete(List.of()), shared.executor());
     open.put(number, answer);
     ViewBatch.Builder question =
-        ViewBatch.newBuilder().setSender(shared.self().value()).setRun(shared.run()).setNumber(number);
+        ViewBatch.newBuilder()
+            .setSender(shared.self().value())
+            .setRun(shared.run())
+            .setNumber(number);
     CompletionStage<Map<Place, Listing>> byPlace =
         answer.thenApply(listings -> {
           open.remove(number);
           timer.cancel();
           Map<Place, Listing> found = new HashMap<>();
-          listings.forEach(it -> found.put(new Place(it.getShard(), it.getQuery()), it.getListing()));
+          listings.forEach(
+              it -> found.put(new Place(it.getShard(), it.getQuery()), it.getListing()));
           return found;
         });
-    host.tell(node, PATH, question.addAllShards(shards).addAllQueries(queries).build().toByteArray());
+    host.tell(
+        node, PATH, question.addAllShards(shards).addAllQueries(queries).build().toByteArray());
     return byPlace;
   }
 
@@ -153,7 +169,8 @@ public final class ViewBatches {
         if (!batch.getIsAnswer()) {
           answer(new NodeId(batch.getSender()), batch);
         } else if (batch.getRun() == shared.run()) { // an earlier run has used the same numbers
-          Optional.ofNullable(open.get(batch.getNumber())).ifPresent(it -> it.complete(batch.getListingsList()));
+          Optional.ofNullable(open.get(batch.getNumber()))
+              .ifPresent(it -> it.complete(batch.getListingsList()));
         }
       }
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
@@ -170,21 +187,28 @@ public final class ViewBatches {
             .map(all::get)
             .filter(shard -> shard.leader().equals(Optional.of(shared.self())))
             .flatMap(shard ->
-                IntStream.range(0, question.getQueriesCount()).mapToObj(index -> readFor(question, shard, index)));
-    Stages.all(reads).thenAccept(found -> host.tell(sender, PATH, answerWith(question, found).toByteArray()));
+                IntStream.range(0, question.getQueriesCount())
+                    .mapToObj(index -> readFor(question, shard, index)));
+    Stages.all(reads)
+        .thenAccept(found -> host.tell(sender, PATH, answerWith(question, found).toByteArray()));
   }
 
   /** The node that asks meets a failure itself, when it reads what the answer lacks. */
-  private static CompletionStage<Optional<ShardListing>> readFor(ViewBatch question, Shard shard, int index) {
+  private static CompletionStage<Optional<ShardListing>> readFor(
+      ViewBatch question, Shard shard, int index) {
     ShardListing.Builder place = ShardListing.newBuilder().setShard(shard.number()).setQuery(index);
     return read(shard, question.getQueries(index))
-        .handle((listing, _) -> Optional.ofNullable(listing).map(it -> place.setListing(it).build()));
+        .handle(
+            (listing, _) -> Optional.ofNullable(listing).map(it -> place.setListing(it).build()));
   }
 
   /** Leaves out the listings that do not fit into one message. */
   private static ViewBatch answerWith(ViewBatch question, List<Optional<ShardListing>> found) {
     ViewBatch.Builder answer =
-        ViewBatch.newBuilder().setIsAnswer(true).setRun(question.getRun()).setNumber(question.getNumber());
+        ViewBatch.newBuilder()
+            .setIsAnswer(true)
+            .setRun(question.getRun())
+            .setNumber(question.getNumber());
     int room = PageBuilder.MAX_BYTES;
     for (ShardListing listing : found.stream().flatMap(Optional::stream).toList()) {
       int bytes = CodedOutputStream.computeMessageSize(ViewBatch.LISTINGS_FIELD_NUMBER, listing);

@@ -55,7 +55,8 @@ class LargeWritesTest {
           case KEPT -> {}
           case REVERSED -> Collections.reverse(together);
           case FIRST_LAST -> Collections.rotate(together, commits == 0 ? -1 : 0);
-          case LAST_IN_THE_MIDDLE -> Collections.swap(together, together.size() / 2, together.size() - 1);
+          case LAST_IN_THE_MIDDLE ->
+              Collections.swap(together, together.size() / 2, together.size() - 1);
         }
         together.forEach(each -> each.reply().complete(shard.apply(each.piece())));
       }

@@ -20,12 +20,20 @@ class ViewBatchBytesTest {
   @Test
   void the_bytes_are_the_same_as_ever() throws IOException {
     ViewBatch question =
-        ViewBatch.newBuilder().setSender("a").setRun(1).setNumber(2).addShards(3)
+        ViewBatch.newBuilder()
+            .setSender("a")
+            .setRun(1)
+            .setNumber(2)
+            .addShards(3)
             .addQueries(ReadView.newBuilder().setView("v").setLimit(4))
             .build();
-    Listing.Builder rows = Listing.newBuilder().addRows(KeyedValue.newBuilder().setKey(ByteString.copyFromUtf8("k")));
+    Listing.Builder rows =
+        Listing.newBuilder().addRows(KeyedValue.newBuilder().setKey(ByteString.copyFromUtf8("k")));
     ViewBatch answer =
-        ViewBatch.newBuilder().setRun(1).setNumber(2).setIsAnswer(true)
+        ViewBatch.newBuilder()
+            .setRun(1)
+            .setNumber(2)
+            .setIsAnswer(true)
             .addListings(ShardListing.newBuilder().setShard(3).setQuery(1).setListing(rows))
             .build();
 
