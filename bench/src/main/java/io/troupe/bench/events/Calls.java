@@ -45,22 +45,27 @@ final class Calls {
   /** Starts the types that only calls use. All nodes need them. */
   Calls(Application own) {
     this.own = own;
-    ClusterSharding sharding = own.sharding(0);
-    start(Documents.AS_EVENT, Documents.AsEvent::new);
-    start(Documents.AS_SNAPSHOT, Documents.AsSnapshot::new);
-    start(Documents.AS_STATE, Documents.AsState::new);
+    for (int node = 0; node < own.size(); node++) {
+      startTypes(own.sharding(node));
+    }
+  }
+
+  private void startTypes(ClusterSharding sharding) {
+    start(sharding, Documents.AS_EVENT, Documents.AsEvent::new);
+    start(sharding, Documents.AS_SNAPSHOT, Documents.AsSnapshot::new);
+    start(sharding, Documents.AS_STATE, Documents.AsState::new);
     Teller.start(own.store(), sharding);
     if (sharding instanceof ReplicatedSharding troupe) {
       Pages.start(troupe);
     }
   }
 
-  private void start(
+  private static void start(
+      ClusterSharding sharding,
       EntityTypeKey<Documents.Command> type,
       Function<PersistenceId, Behavior<Documents.Command>> behavior) {
-    own.sharding(0)
-        .init(
-            Entity.of(type, it -> behavior.apply(PersistenceId.of(type.name(), it.getEntityId()))));
+    sharding.init(
+        Entity.of(type, it -> behavior.apply(PersistenceId.of(type.name(), it.getEntityId()))));
   }
 
   /** Stores what a call reads, and starts the entities that it writes to. */
