@@ -72,6 +72,7 @@ public final class Reachability {
   }
 
   private boolean seemsReachable(long nowNanos) {
-    return support.isMutual(nowNanos) && support.heard() > doubtedBeat;
+    boolean isHeard = isReachable ? support.wasLatelyMutual(nowNanos) : support.isMutual(nowNanos);
+    return isHeard && support.heard() > doubtedBeat;
   }
 }

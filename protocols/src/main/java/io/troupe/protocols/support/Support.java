@@ -17,6 +17,7 @@ public final class Support {
 
   private final long durationNanos;
   private final long[] sentNanos = new long[REMEMBERED];
+  private final Grace grace;
   private long count;
   private long heard;
   private long givenNumber;
@@ -34,6 +35,7 @@ public final class Support {
    */
   public Support(long durationNanos, long firstNumber, long nowNanos) {
     this.durationNanos = durationNanos;
+    this.grace = new Grace(durationNanos, nowNanos);
     this.givenNumber = firstNumber;
     this.givenUntil = nowNanos;
     this.receivedUntil = nowNanos;
@@ -61,6 +63,9 @@ public final class Support {
     if (beat.count() <= heard || beat.heard() > count) {
       return;
     }
+    if (heard > 0) {
+      grace.onGap(nowNanos - (givenUntil - durationNanos), nowNanos);
+    }
     heard = beat.count();
     if (nowNanos >= givenUntil) {
       givenNumber++;
@@ -82,6 +87,11 @@ public final class Support {
    */
   synchronized boolean isMutual(long nowNanos) {
     return nowNanos < givenUntil && nowNanos - answeredNanos < 2 * durationNanos;
+  }
+
+  /** Returns whether the support is mutual, or has been so within the {@link Grace}. */
+  synchronized boolean wasLatelyMutual(long nowNanos) {
+    return isMutual(nowNanos - grace.nanosAt(nowNanos));
   }
 
   /** Returns the count of the other node's latest beat; 0 if none has come. */

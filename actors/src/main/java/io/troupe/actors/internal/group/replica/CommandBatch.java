@@ -2,25 +2,20 @@ package io.troupe.actors.internal.group.replica;
 
 import io.troupe.actors.internal.group.client.Request;
 import io.troupe.actors.spi.FrameCommands;
+import io.troupe.persistence.Varints;
 import io.troupe.protocols.Bytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /** Commands on their way into one frame, with those who wait for them. */
 final class CommandBatch {
   private final List<Request.Write> requests = new ArrayList<>();
-  private ByteBuffer bytes;
-
-  CommandBatch(int expectedBytes) {
-    bytes = ByteBuffer.allocate(expectedBytes);
-  }
+  private int sizeBytes;
 
   void add(Request.Write request) {
-    byte[] command = request.command().sharedArray();
-    ensureRoom(FrameCommands.MAX_LENGTH_BYTES + command.length);
-    FrameCommands.put(bytes, command);
+    int length = request.command().size();
+    sizeBytes += Varints.bytes(length) + length;
     requests.add(request);
   }
 
@@ -44,7 +39,7 @@ final class CommandBatch {
   }
 
   int sizeBytes() {
-    return bytes.position();
+    return sizeBytes;
   }
 
   /** Those who wait, in the order of their commands. */
@@ -52,25 +47,21 @@ final class CommandBatch {
     return requests;
   }
 
-  /** The frame's bytes; the batch is not to be added to any more. */
+  /** Returns the bytes of the frame. */
   Bytes encoded() {
-    byte[] all = bytes.array();
-    return Bytes.wrap(bytes.hasRemaining() ? Arrays.copyOf(all, bytes.position()) : all);
+    return fill(ByteBuffer.allocate(sizeBytes));
   }
 
-  /** The bytes of a frame that begins with a command for which nobody waits. */
+  /** Returns the bytes of a frame that begins with a command for which nobody waits. */
   Bytes encodedAfter(byte[] preface) {
     ByteBuffer frame =
-        ByteBuffer.allocate(FrameCommands.MAX_LENGTH_BYTES + preface.length + sizeBytes());
+        ByteBuffer.allocate(Varints.bytes(preface.length) + preface.length + sizeBytes);
     FrameCommands.put(frame, preface);
-    frame.put(bytes.array(), 0, sizeBytes());
-    return Bytes.wrap(Arrays.copyOf(frame.array(), frame.position()));
+    return fill(frame);
   }
 
-  private void ensureRoom(int more) {
-    if (bytes.remaining() < more) {
-      int size = Math.max(bytes.capacity() * 2, bytes.position() + more);
-      bytes = ByteBuffer.allocate(size).put(bytes.flip());
-    }
+  private Bytes fill(ByteBuffer frame) {
+    requests.forEach(request -> FrameCommands.put(frame, request.command().sharedArray()));
+    return Bytes.wrap(frame.array());
   }
 }

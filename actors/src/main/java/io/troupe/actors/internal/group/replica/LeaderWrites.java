@@ -93,7 +93,7 @@ final class LeaderWrites {
         || last.beganBefore(oldNanos)
         || last.count() >= MAX_FRAME_COMMANDS
         || last.sizeBytes() + bytes > context.settings().maxFrameBytes()) {
-      last = new CommandBatch(Math.max(lastBytes, bytes));
+      last = new CommandBatch();
       batches.add(last);
     }
     last.add(write);

@@ -194,8 +194,12 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     publishRows();
   }
 
+  /** To write the pieces of a large command, and then their deletions, would double its cost. */
   private void writeIfLarge() {
-    if (parts.overlay.bytes() >= memory.unwrittenBytes()) {
+    long excess = parts.overlay.bytes() - memory.unwrittenBytes();
+    if (excess >= 0
+        && !(excess < parts.uploads.recentBytes()
+            && memory.tryBorrow(parts.keys.shard(), excess))) {
       write();
     }
   }
@@ -218,6 +222,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       parts.overlay.putLongs(parts.keys.applied(), applied);
       parts.overlay.write();
       written = applied;
+      memory.giveBack(parts.keys.shard());
+      parts.uploads.afterWrite();
       parts.streams.afterWrite();
       parts.filters.afterWrite();
     }

@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.shard.machine.rows.FilterMemory;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntUnaryOperator;
@@ -10,6 +12,9 @@ import java.util.function.IntUnaryOperator;
 public final class ShardMemory {
   /** More at once would not make a write cheaper. */
   private static final int MAX_UNWRITTEN_BYTES = 256 << 10;
+
+  /** What all shards together may borrow for the pieces of large commands, in a usual heap. */
+  private static final int LENT_BYTES = 16 << 20;
 
   /** The filters of receipts, sends and timers may grow to one part in so many of the heap. */
   private static final int SHARE_OF_FILTERS = 4;
@@ -20,6 +25,7 @@ public final class ShardMemory {
   private final int allCacheBytes;
   private final FilterMemory filters;
   private final Set<Integer> held = ConcurrentHashMap.newKeySet();
+  private final Map<Integer, Long> borrowed = new HashMap<>();
 
   /** Takes the limit of the heap from this JVM. */
   public ShardMemory(int unwrittenBytes, int cacheBytes) {
@@ -52,6 +58,21 @@ public final class ShardMemory {
 
   void remove(int shard) {
     held.remove(shard);
+    giveBack(shard);
+  }
+
+  /** Lets a shard exceed its {@link #unwrittenBytes} by so many bytes in all, if there is room. */
+  synchronized boolean tryBorrow(int shard, long bytes) {
+    giveBack(shard);
+    boolean fits = borrowed.values().stream().reduce(bytes, Long::sum) <= heap.budget(LENT_BYTES);
+    if (fits) {
+      borrowed.put(shard, bytes);
+    }
+    return fits;
+  }
+
+  synchronized void giveBack(int shard) {
+    borrowed.remove(shard);
   }
 
   /** Returns how many bytes of a shard may wait in memory to be written together. */

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
@@ -61,6 +62,19 @@ class CostTest {
   private void write(Command command) {
     requests++;
     assertThat(shard.apply(request(1, requests, requests, command)).hasDone()).isTrue();
+  }
+
+  /** This shard's heap lends 512 KiB. Pieces that are written are read again, too. */
+  @ParameterizedTest
+  @CsvSource({"400000, 1", "4000000, 3"})
+  void the_pieces_of_a_large_write_reach_the_database_only_if_memory_is_short(
+      int bytes, int times) {
+    List<Command> pieces =
+        Commands.inPieces("upload", putState("a", 1, 1, "x".repeat(bytes)), 10_000);
+
+    long cost = shard.costOf(() -> pieces.forEach(shard::apply));
+
+    assertThat(Math.round((double) cost / bytes)).isEqualTo(times);
   }
 
   private CompletionStage<Reply> answer(Query query) {

@@ -4,6 +4,7 @@ import io.troupe.persistence.JournalException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.CodedInputStream;
 import troupe.shaded.protobuf.CodedOutputStream;
@@ -22,9 +23,33 @@ public record EventAddress(long sequenceNr, long offset, int bytes) {
    * Returns three varints for each address: by how much its two numbers have grown, and its size.
    */
   public static ByteString encode(List<EventAddress> addresses) {
+    return encodeAfter(BEFORE_FIRST, addresses);
+  }
+
+  /** Adds addresses to encoded ones. Returns empty if they would be more than {@code atMost}. */
+  static Optional<ByteString> tryAppend(ByteString encoded, List<EventAddress> added, int atMost) {
+    CodedInputStream in = encoded.newCodedInput();
+    long sequenceNr = 0;
+    long offset = 0;
+    int count = added.size();
+    try {
+      for (; !in.isAtEnd(); count++) {
+        sequenceNr += in.readUInt64();
+        offset += in.readUInt64();
+        in.readUInt32();
+      }
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+    return count > atMost
+        ? Optional.empty()
+        : Optional.of(encoded.concat(encodeAfter(new EventAddress(sequenceNr, offset, 0), added)));
+  }
+
+  private static ByteString encodeAfter(EventAddress before, List<EventAddress> addresses) {
     byte[] bytes = new byte[MAX_ENCODED_BYTES * addresses.size()];
     CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-    EventAddress last = BEFORE_FIRST;
+    EventAddress last = before;
     try {
       for (EventAddress next : addresses) {
         out.writeUInt64NoTag(next.sequenceNr - last.sequenceNr);
@@ -49,8 +74,12 @@ public record EventAddress(long sequenceNr, long offset, int bytes) {
                 last.sequenceNr + in.readUInt64(), last.offset + in.readUInt64(), in.readUInt32());
       }
     } catch (IOException e) {
-      throw new JournalException.Damaged("the addresses of some events are not readable", e);
+      throw unreadable(e);
     }
     return addresses;
+  }
+
+  private static JournalException unreadable(IOException cause) {
+    return new JournalException.Damaged("the addresses of some events are not readable", cause);
   }
 }

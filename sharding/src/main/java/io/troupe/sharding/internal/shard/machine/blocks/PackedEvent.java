@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.CodedOutputStream;
 
 /**
  * One event as a block has it: its offset (8) and its sequence number (8), and then its persistence
@@ -40,9 +42,9 @@ public final class PackedEvent {
     for (ByteString tag : tags) {
       tagBytes += Integer.BYTES + tag.size();
     }
-    byte[] encoded = record.toByteArray();
+    int recordBytes = record.getSerializedSize();
     ByteBuffer bytes =
-        ByteBuffer.allocate(ID_AT + 3 * Integer.BYTES + id.length + tagBytes + encoded.length)
+        ByteBuffer.allocate(ID_AT + 3 * Integer.BYTES + id.length + tagBytes + recordBytes)
             .putLong(record.getOffset())
             .putLong(record.getEvent().getSequenceNr())
             .putInt(id.length)
@@ -51,7 +53,13 @@ public final class PackedEvent {
     for (ByteString tag : tags) {
       tag.copyTo(bytes.putInt(tag.size()));
     }
-    return new PackedEvent(bytes.putInt(encoded.length).put(encoded), 0);
+    bytes.putInt(recordBytes);
+    try {
+      record.writeTo(CodedOutputStream.newInstance(bytes.array(), bytes.position(), recordBytes));
+    } catch (IOException e) {
+      throw new IllegalStateException("the array has room for the record", e);
+    }
+    return new PackedEvent(bytes, 0);
   }
 
   /** Returns the index behind the field whose length stands at an index. */
@@ -117,6 +125,6 @@ public final class PackedEvent {
   }
 
   ByteBuffer writeTo(ByteBuffer to) {
-    return to.put(bytes.slice(start, size()));
+    return to.put(bytes.array(), bytes.arrayOffset() + start, size());
   }
 }

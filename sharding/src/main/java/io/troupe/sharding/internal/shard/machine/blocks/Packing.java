@@ -10,9 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
+import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
-import troupe.shaded.protobuf.UnsafeByteOperations;
+import troupe.shaded.protobuf.ByteString;
 
 /** Turns events into an {@link EventBlock}, and back. Thread-safe. */
 public final class Packing {
@@ -20,6 +21,14 @@ public final class Packing {
 
   /** LZ4 cannot shrink bytes by more. */
   private static final int MAX_RATIO = 256;
+
+  /** A usual block fits, also if packing makes it larger. */
+  private static final int BUFFER_BYTES = 9 << 10;
+
+  private static final ThreadLocal<byte[]> CLEAR =
+      ThreadLocal.withInitial(() -> new byte[BUFFER_BYTES]);
+  private static final ThreadLocal<byte[]> PACKED =
+      ThreadLocal.withInitial(() -> new byte[BUFFER_BYTES]);
 
   private Packing() {}
 
@@ -33,7 +42,8 @@ public final class Packing {
   }
 
   private static EventBlock pack(List<PackedEvent> events, LZ4Factory lz4) {
-    ByteBuffer clear = ByteBuffer.allocate(events.stream().mapToInt(PackedEvent::size).sum());
+    int clearBytes = events.stream().mapToInt(PackedEvent::size).sum();
+    ByteBuffer clear = ByteBuffer.wrap(buffer(CLEAR, clearBytes));
     Set<String> types = new LinkedHashSet<>();
     Set<String> tags = new LinkedHashSet<>();
     for (PackedEvent event : events) {
@@ -41,15 +51,22 @@ public final class Packing {
       types.add(EntityTypes.of(event.persistenceId()));
       event.forEachTag(tags::add);
     }
+    LZ4Compressor compressor = lz4.fastCompressor();
+    byte[] packed = buffer(PACKED, compressor.maxCompressedLength(clearBytes));
+    int packedBytes = compressor.compress(clear.array(), 0, clearBytes, packed, 0);
     return EventBlock.newBuilder()
         .setFirstOffset(events.getFirst().offset())
         .setLastOffset(events.getLast().offset())
         .addAllTypes(types)
         .addAllTags(tags)
-        .setClearBytes(clear.capacity())
-        .setChecksum(checksumOf(clear.array()))
-        .setPacked(UnsafeByteOperations.unsafeWrap(lz4.fastCompressor().compress(clear.array())))
+        .setClearBytes(clearBytes)
+        .setChecksum(checksumOf(clear.array(), clearBytes))
+        .setPacked(ByteString.copyFrom(packed, 0, packedBytes))
         .build();
+  }
+
+  private static byte[] buffer(ThreadLocal<byte[]> reused, int leastBytes) {
+    return leastBytes <= BUFFER_BYTES ? reused.get() : new byte[leastBytes];
   }
 
   /**
@@ -67,7 +84,7 @@ public final class Packing {
                 (int) Math.min(Integer.MAX_VALUE, (long) MAX_RATIO * packed.length))];
     try {
       if (LZ4.safeDecompressor().decompress(packed, clear) != block.getClearBytes()
-          || checksumOf(clear) != block.getChecksum()) {
+          || checksumOf(clear, clear.length) != block.getChecksum()) {
         throw new JournalException.Damaged("a block of events has the wrong checksum");
       }
       ByteBuffer bytes = ByteBuffer.wrap(clear);
@@ -107,9 +124,9 @@ public final class Packing {
     return events.isEmpty() ? Optional.empty() : Optional.of(pack(events, lz4));
   }
 
-  private static int checksumOf(byte[] clear) {
+  private static int checksumOf(byte[] clear, int length) {
     CRC32C checksum = new CRC32C();
-    checksum.update(clear);
+    checksum.update(clear, 0, length);
     return (int) checksum.getValue();
   }
 }

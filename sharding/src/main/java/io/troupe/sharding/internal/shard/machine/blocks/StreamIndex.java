@@ -20,14 +20,18 @@ public record StreamIndex(BlockKeys keys, Overlay overlay) {
 
   /** Adds the next addresses of a stream. */
   public void add(StreamRecord.Builder stream, List<EventAddress> added) {
+    stream.setAddresses(
+        EventAddress.tryAppend(stream.getAddresses(), added, overlay.limit(MAX_IN_RECORD))
+            .orElseGet(() -> groupAllButLast(stream, added)));
+  }
+
+  /** Returns the last address, encoded. */
+  private ByteString groupAllButLast(StreamRecord.Builder stream, List<EventAddress> added) {
     List<EventAddress> all = EventAddress.decode(stream.getAddresses());
     all.addAll(added);
-    if (all.size() > overlay.limit(MAX_IN_RECORD)) {
-      List<EventAddress> older = all.subList(0, all.size() - 1);
-      putGroups(stream.getNumber(), older);
-      older.clear();
-    }
-    stream.setAddresses(EventAddress.encode(all));
+    EventAddress last = all.removeLast();
+    putGroups(stream.getNumber(), all);
+    return EventAddress.encode(List.of(last));
   }
 
   /** Copies the addresses of a record into a group, as the record is going to lose them. */

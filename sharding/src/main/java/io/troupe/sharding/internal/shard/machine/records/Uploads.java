@@ -21,6 +21,7 @@ public final class Uploads {
 
   private final ShardKeys keys;
   private final Overlay overlay;
+  private long recentBytes;
 
   public Uploads(ShardKeys keys, Overlay overlay) {
     this.keys = keys;
@@ -42,8 +43,26 @@ public final class Uploads {
       put(uploads);
     }
     byte[] key = keys.part(part.getUpload().toByteArray(), part.getNumber());
-    overlay.put(key, part.getBytes().toByteArray());
+    if (overlay.get(key).isEmpty()) {
+      overlay.add(key, part.getBytes().toByteArray());
+      recentBytes += part.getBytes().size();
+    } else {
+      overlay.put(key, part.getBytes().toByteArray());
+    }
     return true;
+  }
+
+  /**
+   * Returns the bytes of the pieces that have come since the last write, and since the last upload
+   * has ended. If their upload ends before the next write, they never reach the database.
+   */
+  public long recentBytes() {
+    return recentBytes;
+  }
+
+  /** The overlay is written. */
+  public void afterWrite() {
+    recentBytes = 0;
   }
 
   /** Returns the whole command and forgets its pieces; empty if one is missing. */
@@ -88,9 +107,7 @@ public final class Uploads {
   }
 
   private void delete(NavigableMap<byte[], ByteBuffer> parts) {
-    parts.forEach((key, value) -> {
-      overlay.freed(value.remaining());
-      overlay.delete(key);
-    });
+    parts.forEach((key, value) -> overlay.remove(key, value.remaining()));
+    recentBytes = 0;
   }
 }

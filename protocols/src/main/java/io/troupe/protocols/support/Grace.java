@@ -1,0 +1,43 @@
+package io.troupe.protocols.support;
+
+/**
+ * How much longer than a lease another node may be silent before it is suspected. That is no time
+ * at all while its beats are punctual. A late beat shows that one of the two nodes pauses, as a
+ * cold JVM on busy cores does, and the next pause may be longer. No support lasts longer for this.
+ * Not thread-safe.
+ */
+final class Grace {
+  /** The longest grace, in leases. */
+  private static final int MAX_LEASES = 3;
+
+  /** The grace after a late beat is so many times its lateness. */
+  private static final int FACTOR = 5;
+
+  /** The grace shrinks by the time that passes, divided by this. */
+  private static final int FADING = 64;
+
+  private final long leaseNanos;
+  private long grantedNanos;
+  private long grantedAtNanos;
+
+  Grace(long leaseNanos, long nowNanos) {
+    this.leaseNanos = leaseNanos;
+    this.grantedAtNanos = nowNanos;
+  }
+
+  /**
+   * Takes the time between two beats. A beat is late after two fifths of a lease. A gap that no
+   * grace would have covered is an outage, and does not count.
+   */
+  void onGap(long gapNanos, long nowNanos) {
+    long wanted = Math.min(FACTOR * (gapNanos - leaseNanos / 5 * 2), MAX_LEASES * leaseNanos);
+    if (gapNanos <= (MAX_LEASES + 1) * leaseNanos && wanted > nanosAt(nowNanos)) {
+      grantedNanos = wanted;
+      grantedAtNanos = nowNanos;
+    }
+  }
+
+  long nanosAt(long nowNanos) {
+    return Math.max(0, grantedNanos - (nowNanos - grantedAtNanos) / FADING);
+  }
+}
