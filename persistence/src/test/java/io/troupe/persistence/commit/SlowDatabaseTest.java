@@ -82,7 +82,7 @@ class SlowDatabaseTest {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
           if (method.getName().equals("write")) {
-            boolean unused = ended.await(delay.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = ended.await(delay.toNanos(), TimeUnit.NANOSECONDS);
           }
           return method.invoke(engine, arguments);
         };

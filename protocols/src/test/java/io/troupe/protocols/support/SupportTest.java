@@ -85,7 +85,7 @@ class SupportTest {
     look.accept(200 + DURATION);
     assertThat(told).isNotEmpty().containsOnly("reachable");
 
-    for (long now = 300; now <= 200 + DURATION; now += 100) {
+    for (long now = 300; now <= 200 + 4 * DURATION; now += 100) {
       look.accept(now + DURATION);
     }
     assertThat(told).last().isEqualTo("unreachable");

@@ -49,7 +49,9 @@ final class CommandBatch {
 
   /** Returns the bytes of the frame. */
   Bytes encoded() {
-    return fill(ByteBuffer.allocate(sizeBytes));
+    byte[] frame = new byte[sizeBytes];
+    putCommands(ByteBuffer.wrap(frame));
+    return Bytes.wrap(frame);
   }
 
   /** Returns the bytes of a frame that begins with a command for which nobody waits. */
@@ -57,11 +59,11 @@ final class CommandBatch {
     ByteBuffer frame =
         ByteBuffer.allocate(Varints.bytes(preface.length) + preface.length + sizeBytes);
     FrameCommands.put(frame, preface);
-    return fill(frame);
+    putCommands(frame);
+    return Bytes.wrap(frame.array());
   }
 
-  private Bytes fill(ByteBuffer frame) {
+  private void putCommands(ByteBuffer frame) {
     requests.forEach(request -> FrameCommands.put(frame, request.command().sharedArray()));
-    return Bytes.wrap(frame.array());
   }
 }

@@ -131,7 +131,7 @@ public final class ViewBatches {
         numbers.forEach(number -> answers.put(number, answer));
       }
     });
-    return answers;
+    return Map.copyOf(answers);
   }
 
   private CompletionStage<Map<Place, Listing>> ask(

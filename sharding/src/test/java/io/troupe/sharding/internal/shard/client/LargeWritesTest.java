@@ -29,7 +29,7 @@ class LargeWritesTest {
   private record Sent(Command piece, CompletableFuture<Reply> reply) {}
 
   /** The order in which the pieces that are under way reach the shard. */
-  private enum Order {
+  enum Order {
     KEPT,
     REVERSED,
     FIRST_LAST,
