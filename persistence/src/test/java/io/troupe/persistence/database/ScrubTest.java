@@ -3,10 +3,10 @@ package io.troupe.persistence.database;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.persistence.FileTexts;
 import io.troupe.persistence.commit.GroupCommit;
 import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.commit.StoreDirectory;
+import io.troupe.persistence.contract.FileTexts;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.DurableFile;
-import io.troupe.persistence.FileTexts;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.ProgressListener;
+import io.troupe.persistence.contract.FileTexts;
 import io.troupe.persistence.database.Manifest;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;

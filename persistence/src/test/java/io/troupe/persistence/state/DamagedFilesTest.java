@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.persistence.Directories;
-import io.troupe.persistence.FileTexts;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.contract.FileTexts;
 import io.troupe.persistence.database.Manifest;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;

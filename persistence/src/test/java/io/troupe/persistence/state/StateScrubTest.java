@@ -1,6 +1,6 @@
 package io.troupe.persistence.state;
 
-import static io.troupe.persistence.FileTexts.filesWith;
+import static io.troupe.persistence.contract.FileTexts.filesWith;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,8 +1,8 @@
 package io.troupe.protocols.support;
 
 /**
- * How much longer than a lease another node may be silent before it is suspected. That is no time
- * at all while its beats are punctual. A late beat shows that one of the two nodes pauses, as a
+ * The time beyond a lease for which another node may be silent before it is suspected. It is zero
+ * while the node's beats are punctual. A late beat shows that one of the two nodes pauses, as a
  * cold JVM on busy cores does, and the next pause may be longer. No support lasts longer for this.
  * Not thread-safe.
  */

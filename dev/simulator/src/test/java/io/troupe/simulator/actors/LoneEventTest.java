@@ -99,7 +99,8 @@ class LoneEventTest extends StoreSteps {
   }
 
   /**
-   * Timers and heartbeats fall into some of the turns, so the least count of each kind is taken.
+   * Timers, heartbeats and the batches of the spared follower fall into some of the turns, so the
+   * least count of each kind is taken.
    */
   private void count() {
     world.pass(Duration.ofSeconds(20));
@@ -117,21 +118,21 @@ class LoneEventTest extends StoreSteps {
         .map(Object::toString)
         .containsExactly(
             "c String=1",
-            "gateway Envelope=8",
-            "gateway Flush=6",
+            "gateway Envelope=6",
+            "gateway Flush=5",
             "group-shard:replica ConfirmLeader=1",
             "group-shard:replica Flush=1",
-            "group-shard:replica Persisted=3",
-            "group-shard:replica Raft=4",
+            "group-shard:replica Persisted=2",
+            "group-shard:replica Raft=2",
             "group-shard:replica Supported=1",
             "group-shard:replica Write=1",
-            "log Append=3",
-            "log WriteMessageSuccess=3",
-            "log WriteMessagesSuccessful$=3",
-            "machine Apply=3",
+            "log Append=2",
+            "log WriteMessageSuccess=2",
+            "log WriteMessagesSuccessful$=2",
+            "machine Apply=2",
             "shard AdaptMessage=1",
             "shard Deliver=1",
-            "simulated-journal WriteMessages=3",
+            "simulated-journal WriteMessages=2",
             "troupe-region-Test ShardingEnvelope=1",
             "troupe.sharding.journal WriteMessages=1");
   }

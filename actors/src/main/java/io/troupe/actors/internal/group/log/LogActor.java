@@ -14,13 +14,13 @@ import io.troupe.protocols.raft.PersistentState;
 import io.troupe.protocols.raft.RaftLog;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.persistence.RecoveryCompleted;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The durable log of a group: an event-sourced actor whose events are {@link LogEvent}s.
@@ -32,7 +32,7 @@ final class LogActor {
   private final String persistenceId;
   private final JournalPlugin plugin;
   private final JournalQueue queue;
-  private final Optional<StoredFrames> stored;
+  private final @Nullable StoredFrames stored;
   private final Consumer<RaftLog> onRecoveredCompaction;
   private final LogWithoutMembers upgrade;
   private final AtomicLong deletedUpTo;
@@ -50,7 +50,10 @@ final class LogActor {
     this.plugin = plugin;
     this.queue = budget.journalQueue();
     this.stored =
-        plugin.reader().map(it -> new StoredFrames(persistenceId, it, budget.recentFrames()));
+        plugin
+            .reader()
+            .map(it -> new StoredFrames(persistenceId, it, budget.recentFrames()))
+            .orElse(null);
     this.onRecoveredCompaction = onRecoveredCompaction;
     this.upgrade = upgrade;
     this.deletedUpTo = deletedUpTo;
@@ -175,8 +178,8 @@ final class LogActor {
       switch (event) {
         case FrameAppended appended -> {
           frames.add(appended.frame().lastIndex(), sequenceNr);
-          if (stored.isPresent()) {
-            stored.get().add(appended.frame(), sequenceNr);
+          if (stored != null) {
+            stored.add(appended.frame(), sequenceNr);
           }
         }
         case SuffixTruncated truncated -> frames.removeFrom(truncated.fromIndex());

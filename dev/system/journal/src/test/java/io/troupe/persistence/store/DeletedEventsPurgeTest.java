@@ -2,12 +2,12 @@ package io.troupe.persistence.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.persistence.FileTexts;
 import io.troupe.persistence.commit.GroupCommit;
 import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.commit.Serializers;
 import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.commit.Workload;
+import io.troupe.persistence.contract.FileTexts;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.Puts;

@@ -1,4 +1,4 @@
-package io.troupe.persistence;
+package io.troupe.persistence.contract;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
