@@ -46,7 +46,10 @@ public final class ReplicaActor {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaActor.class);
   private static final String RECOVERING = "the replica is still reading its log";
 
-  /** How often a spared follower gets frames. With the ticks of Pekko's scheduler, up to 100 ms. */
+  /**
+   * The time between the batches of a spared follower. With the ticks of Pekko's scheduler, up to
+   * 100 ms.
+   */
   private static final Duration SPARE_INTERVAL = Duration.ofMillis(80);
 
   /** Room in the stash beyond this node's requests. */
