@@ -1,5 +1,6 @@
 package io.troupe.persistence.commit;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,6 +32,16 @@ public final class BackgroundThread implements AutoCloseable {
   /** Runs the task as {@link #execute} does, and returns when it has ended. */
   public void await(Runnable task) {
     CompletableFuture.runAsync(task, thread).join();
+  }
+
+  /** Takes no further task, and returns when all have ended, or after some time. */
+  public void closeWithin(Duration time) {
+    thread.shutdown();
+    try {
+      var _ = thread.awaitTermination(time.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Returns when all tasks have ended. */

@@ -173,6 +173,7 @@ final class CommitLog implements AutoCloseable {
       lastNumber = inTables;
       beginNext();
     }
+    recent.passTo(lastNumber);
     mover.dropUnneeded();
     mover.noteNewest(lastNumber);
     highWater.recordSynced(fsync);

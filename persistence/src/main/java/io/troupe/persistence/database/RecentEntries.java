@@ -36,9 +36,12 @@ public final class RecentEntries {
     for (Puts puts : record) {
       number += puts.size();
     }
-    synchronized (this) {
-      last = number - 1;
-    }
+    passTo(number - 1);
+  }
+
+  /** Notes the number of the log's newest entry, which LevelDB may have already. */
+  public synchronized void passTo(long number) {
+    last = number;
   }
 
   private synchronized LogPart newest() {

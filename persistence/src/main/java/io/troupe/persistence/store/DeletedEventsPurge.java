@@ -8,7 +8,10 @@ import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.LogPart;
 import io.troupe.persistence.database.Puts;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,17 +26,23 @@ import org.slf4j.LoggerFactory;
  * Keys#deleted}, however many events it covers.
  *
  * <p>Events that are deleted while they are in the log are left out when their file is moved. Those
- * that LevelDB has got before are removed from it in the background, once LevelDB has the deletion,
- * too. The log knows nothing of that work. LevelDB notes how far it is, under {@link Keys#purged},
- * so what a stop or a crash has undone is done again after the next start.
+ * that LevelDB has got before are removed from it in the background, once no power loss can take
+ * the deletion: when a synced log has it, or else LevelDB. The log knows nothing of that work.
+ * LevelDB notes how far it is, under {@link Keys#purged}, so what a stop or a crash has undone is
+ * done again after the next start.
  */
 final class DeletedEventsPurge implements RangeDeletions {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedEventsPurge.class);
   private static final int CHUNK_KEYS = 1_024;
 
+  /** A write to a LevelDB that hangs never returns. */
+  private static final Duration TIME_TO_CLOSE = Duration.ofSeconds(1);
+
+  private final boolean isLogSynced;
+
   private final BackgroundThread thread = new BackgroundThread("troupe-journal-purge");
 
-  /** The number up to which each stream is to be purged. A stream stays until that is done. */
+  /** The number up to which each stream is to be purged. */
   private final Map<Long, Long> waiting = new ConcurrentHashMap<>();
 
   /** Whether a round is queued. It is set until the start, which queues the first round. */
@@ -42,6 +51,10 @@ final class DeletedEventsPurge implements RangeDeletions {
   private volatile @Nullable StoreDirectory directory;
   private volatile boolean closed;
   private boolean hasResumed;
+
+  DeletedEventsPurge(boolean isLogSynced) {
+    this.isLogSynced = isLogSynced;
+  }
 
   /** Starts to work on the directory that was opened with this purge. */
   void start(StoreDirectory opened) {
@@ -73,6 +86,18 @@ final class DeletedEventsPurge implements RangeDeletions {
   @Override
   public void moved(Puts entries) {
     entries.forEachValue(Keys::isDeleted, this::submit);
+    askForRound();
+  }
+
+  /** The log has acknowledged a deletion. */
+  void logged(long stream, long deletedTo) {
+    if (isLogSynced) {
+      waiting.merge(stream, deletedTo, Math::max);
+      askForRound();
+    }
+  }
+
+  private void askForRound() {
     if (!waiting.isEmpty() && !isDue.getAndSet(true)) {
       try {
         thread.execute(this::runRound);
@@ -91,10 +116,10 @@ final class DeletedEventsPurge implements RangeDeletions {
     thread.await(this::purgeWaiting);
   }
 
-  /** Leaves the rest to the next start, and waits for the thread. */
+  /** Leaves the rest to the next start. */
   void close() {
     closed = true;
-    thread.close();
+    thread.closeWithin(TIME_TO_CLOSE);
   }
 
   private void runRound() {
@@ -116,12 +141,16 @@ final class DeletedEventsPurge implements RangeDeletions {
       hasResumed = true;
     }
     JournalException.Damaged damage = null;
-    for (Map.Entry<Long, Long> next : Map.copyOf(waiting).entrySet()) {
+    for (long stream : List.copyOf(waiting.keySet())) {
+      long deletedTo = Objects.requireNonNull(waiting.remove(stream));
       try {
-        purge(files, next.getKey(), next.getValue());
-        waiting.remove(next.getKey(), next.getValue());
-      } catch (JournalException.Damaged e) {
-        damage = e;
+        purge(files, stream, deletedTo);
+      } catch (RuntimeException e) {
+        waiting.merge(stream, deletedTo, Math::max);
+        if (!(e instanceof JournalException.Damaged damaged)) {
+          throw e;
+        }
+        damage = damaged;
       }
     }
     if (damage != null) {
@@ -130,8 +159,7 @@ final class DeletedEventsPurge implements RangeDeletions {
   }
 
   private void resume(Database database) {
-    database.scanStored(
-        Keys.firstDeleted(),
+    Database.Visitor visitor =
         (key, value) -> {
           requireOpen();
           if (!Keys.isDeleted(key)) {
@@ -141,25 +169,54 @@ final class DeletedEventsPurge implements RangeDeletions {
             submit(key, value);
           }
           return true;
-        });
+        };
+    if (isLogSynced) {
+      database.scan(Keys.firstDeleted(), visitor);
+    } else {
+      database.scanStored(Keys.firstDeleted(), visitor);
+    }
   }
 
+  /** Until LevelDB has a deletion, it may still get events that the deletion covers. */
   private void purge(StoreDirectory files, long stream, long deletedTo) {
-    for (long done = purgedTo(files.database(), stream); done < deletedTo; ) {
+    Database database = files.database();
+    long allStoredTo = deletedInLeveldb(database, stream);
+    long done = purgedTo(database, stream);
+    while (done < deletedTo) {
       requireOpen();
       Puts deletes = new Puts();
-      done = addChunk(files.database(), stream, done + 1, deletedTo, deletes);
+      long last = addChunk(database, stream, done + 1, deletedTo, deletes);
+      long next =
+          deletes.size() >= CHUNK_KEYS ? last : Math.max(last, Math.min(deletedTo, allStoredTo));
+      if (next <= done) {
+        return;
+      }
+      done = next;
       files.writeToDatabase(deletes.putNumbers(Keys.purged(stream), done));
     }
+  }
+
+  private static long deletedInLeveldb(Database database, long stream) {
+    byte[] wanted = Keys.deleted(stream);
+    long[] deletedTo = {0};
+    database.scanStored(
+        wanted,
+        (key, value) -> {
+          deletedTo[0] = Arrays.equals(key, wanted) ? CheckedValue.number(key, value, 0) : 0;
+          return false;
+        });
+    return deletedTo[0];
   }
 
   private static long purgedTo(Database database, long stream) {
     return database.number(Keys.purged(stream), 0);
   }
 
-  /** Adds the deletions of some events and of their tags, and returns up to where they reach. */
+  /**
+   * Adds the deletions of some events and of their tags, and returns the last event's number, or 0.
+   */
   private static long addChunk(Database database, long stream, long from, long to, Puts deletes) {
-    long[] last = {to};
+    long[] last = {0};
     database.scanStored(
         Keys.event(stream, from),
         (key, value) -> {
@@ -171,10 +228,8 @@ final class DeletedEventsPurge implements RangeDeletions {
             EventRecord event = EventRecord.decode(key, value);
             event.tags().forEach(tag -> deletes.delete(Keys.tagged(tag, event.offset())));
           }
-          if (deletes.size() >= CHUNK_KEYS) {
-            last[0] = Keys.sequenceNrOf(key);
-          }
-          return Keys.sequenceNrOf(key) < last[0];
+          last[0] = Keys.sequenceNrOf(key);
+          return deletes.size() < CHUNK_KEYS && last[0] < to;
         });
     return last[0];
   }

@@ -68,7 +68,7 @@ public final class EventStore implements ReferenceCounts.Shared {
   public static EventStore open(JournalSettings settings, LongConsumer onSync, Executor wakes)
       throws IOException {
     JournalFromFormat3.run(settings);
-    DeletedEventsPurge purge = new DeletedEventsPurge();
+    DeletedEventsPurge purge = new DeletedEventsPurge(settings.fsync());
     StoreDirectory directory = StoreDirectory.open(settings, purge);
     try {
       EventStore store = new EventStore(directory, purge);
@@ -146,7 +146,7 @@ public final class EventStore implements ReferenceCounts.Shared {
 
   /**
    * Deletes events up to and including a sequence number. No reader sees them any more when this
-   * returns. Their space is freed when the deletion leaves the commit log.
+   * returns. Their space is freed in the background.
    *
    * @return completes when the deletion is durable
    */
@@ -161,7 +161,8 @@ public final class EventStore implements ReferenceCounts.Shared {
       Future<Boolean> durable =
           commits.append(new Puts().putNumbers(key, deletedTo, stream.highestNr()));
       stream.deleteTo(deletedTo);
-
+      FutureConverters.asJava(durable)
+          .thenRunAsync(() -> purge.logged(stream.number(), deletedTo), Runnable::run);
       return durable;
     }
   }

@@ -76,9 +76,10 @@ public final class QueryPages {
 
   private void add(String tag, long number, long sequenceNr, QueryPage.Builder<StoredEvent> page) {
     String persistenceId = nameOf(number);
+    EventStream stream = streams.apply(persistenceId);
     byte[] key = Keys.event(number, sequenceNr);
-    byte[] value = database.get(key);
-    if (sequenceNr <= streams.apply(persistenceId).deletedTo()) {
+    byte[] value = sequenceNr > stream.deletedTo() ? database.get(key) : null;
+    if (sequenceNr <= stream.deletedTo()) { // also if that has happened meanwhile
       return;
     }
     if (value == null) {

@@ -63,7 +63,7 @@ final class Sparing {
     Target quick = isFirstQuicker ? targets.getFirst() : targets.getLast();
     Target spared = isFirstQuicker ? targets.getLast() : targets.getFirst();
     long patience = Math.min(2 * latencyOf(quick) + JITTER_NANOS, interval);
-    if (spared.peer.isWatched(nowNanos)) {
+    if (spared.peer.isWatched(nowNanos) || quick.progress.nextIndex() != frame.firstIndex()) {
       return false;
     } else if (context.latencies.nanosOf(context.self) >= patience) {
       return false; // the followers commit sooner without this node's disk

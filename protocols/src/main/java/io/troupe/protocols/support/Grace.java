@@ -1,5 +1,7 @@
 package io.troupe.protocols.support;
 
+import java.time.Duration;
+
 /**
  * The time beyond a lease for which another node may be silent before it is suspected. It is zero
  * while the node's beats are punctual. A late beat shows that one of the two nodes pauses, as a
@@ -7,14 +9,14 @@ package io.troupe.protocols.support;
  * Not thread-safe.
  */
 final class Grace {
-  /** The longest grace, in leases. */
-  private static final int MAX_LEASES = 3;
+  /** A lease and its grace are at most this together. Downing relies on that. */
+  private static final long MAX_SILENCE_NANOS = Duration.ofMillis(1_500).toNanos();
 
   /** The grace after a late beat is so many times its lateness. */
   private static final int FACTOR = 5;
 
   /** The grace shrinks by the time that passes, divided by this. */
-  private static final int FADING = 64;
+  private static final int FADING = 128;
 
   private final long leaseNanos;
   private long grantedNanos;
@@ -30,8 +32,9 @@ final class Grace {
    * grace would have covered is an outage, and does not count.
    */
   void onGap(long gapNanos, long nowNanos) {
-    long wanted = Math.min(FACTOR * (gapNanos - leaseNanos / 5 * 2), MAX_LEASES * leaseNanos);
-    if (gapNanos <= (MAX_LEASES + 1) * leaseNanos && wanted > nanosAt(nowNanos)) {
+    long wanted =
+        Math.min(FACTOR * (gapNanos - leaseNanos / 5 * 2), MAX_SILENCE_NANOS - leaseNanos);
+    if (gapNanos <= MAX_SILENCE_NANOS && wanted > nanosAt(nowNanos)) {
       grantedNanos = wanted;
       grantedAtNanos = nowNanos;
     }

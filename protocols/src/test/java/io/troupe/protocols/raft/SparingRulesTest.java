@@ -123,6 +123,23 @@ class SparingRulesTest {
   }
 
   @Test
+  void nothing_is_held_back_while_the_quicker_follower_has_older_frames_to_get() {
+    int window = 0;
+    while (!framesTo(B, leader.propose(2 + window++, "x")).isEmpty()) {
+      leader.sync();
+      leader.on(new RaftInput.PeerReachable(C)); // sends what was held back
+      leader.accept(C, leader.last().index());
+      latencies.set(C, 3 * MS);
+    }
+    leader.on(new RaftInput.PeerReachable(C));
+    leader.accept(C, leader.last().index());
+    latencies.set(B, MS);
+    latencies.set(C, 3 * MS);
+
+    assertThat(framesTo(C, leader.propose(2 + window, "y"))).hasSize(1);
+  }
+
+  @Test
   void half_a_message_is_the_most_that_is_held_back() {
     commitWithB();
 

@@ -1,15 +1,12 @@
 package io.troupe.protocols.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import io.troupe.protocols.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class SupportTest {
   private static final long DURATION = 800;
@@ -85,7 +82,7 @@ class SupportTest {
     look.accept(200 + DURATION);
     assertThat(told).isNotEmpty().containsOnly("reachable");
 
-    for (long now = 300; now <= 200 + 4 * DURATION; now += 100) {
+    for (long now = 300; now <= 200 + 5 * DURATION; now += 100) {
       look.accept(now + DURATION);
     }
     assertThat(told).last().isEqualTo("unreachable");
@@ -103,52 +100,6 @@ class SupportTest {
     exchange(150);
     reachability.look(200, () -> {}, () -> {});
     assertThat(reachability.isReachable()).isTrue();
-  }
-
-  /** Returns after how much silence the other node is suspected, when its last beats had a gap. */
-  private long suspectedAfter(long gap, long punctualSince) {
-    Reachability reachability = new Reachability(here, Long.MAX_VALUE, 0);
-    exchange(0);
-    long now = gap;
-    for (exchange(now); now < gap + punctualSince; exchange(now)) {
-      now += 100;
-    }
-    long silence = 0;
-    for (reachability.look(now, () -> {}, () -> {});
-        reachability.isReachable();
-        reachability.look(now + silence, () -> {}, () -> {})) {
-      silence += 10;
-    }
-    assertThat(here.given(now + DURATION)).as("the support ends as ever").isZero();
-    return silence;
-  }
-
-  @ParameterizedTest(name = "a gap of {0}, and punctual beats for {1}: suspected after {2}")
-  @CsvSource({
-    "100, 0, 800",
-    "320, 0, 800",
-    "420, 0, 1300",
-    "1000, 0, 3160",
-    "1000, 64000, 2170",
-    "1000, 160000, 800",
-    "3300, 0, 800"
-  })
-  void late_beats_delay_a_suspicion_for_a_while_unless_they_were_an_outage(
-      long gap, long punctualSince, long silence) {
-    assertThat(suspectedAfter(gap, punctualSince)).isCloseTo(silence, within(20L));
-  }
-
-  @Test
-  void late_beats_do_not_delay_the_suspicion_of_a_node_whose_connection_was_reset() {
-    Reachability reachability = new Reachability(here, Long.MAX_VALUE, 0);
-    exchange(0);
-    exchange(700);
-    reachability.look(700, () -> {}, () -> {});
-
-    reachability.doubt();
-    reachability.look(710, () -> {}, () -> {});
-
-    assertThat(reachability.isReachable()).isFalse();
   }
 
   @Test

@@ -45,7 +45,7 @@ class StoreSettingsTest {
           founding-nodes = [{ node = a, rack = "x y" }] | rack "x y"
           rack = "eu west"                         | use 1 to 64 letters
           hold-timeout = soon                      | duration
-          down-after = 1s                          | from 2 s to 1 h
+          down-after = 1s                          | from 3 s to 1 h
           max-object-bytes = 1                     | from 64 KiB to 1 GiB
           state.refill = maybe                     | use on or off
           entities.max-held-messages = many        | use a whole number

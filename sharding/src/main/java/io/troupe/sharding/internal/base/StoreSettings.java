@@ -102,8 +102,10 @@ public record StoreSettings(
   /** Returns how long a member of the Pekko Cluster must be unreachable before it is downed. */
   public static Duration downAfter(Config system) {
     Section store = section(system);
-    Duration downAfter = store.duration("down-after", Duration.ofSeconds(2), Duration.ofHours(1));
-    // A member may notice one lease later than the others that it is cut off, and must end first.
+    Duration downAfter = store.duration("down-after", Duration.ofSeconds(3), Duration.ofHours(1));
+    // A member may notice later than the others that it is cut off, and must end first: by one
+    // lease,
+    // or by 1.5 s after late beats.
     Duration least = system.getDuration("troupe.gateway.lease").multipliedBy(2);
     boolean isUsed =
         system.getString("pekko.cluster.downing-provider-class").endsWith(".TroupeDowningProvider");

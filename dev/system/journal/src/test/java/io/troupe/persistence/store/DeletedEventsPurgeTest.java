@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import scala.concurrent.Await;
 import scala.concurrent.Future;
@@ -40,12 +41,13 @@ class DeletedEventsPurgeTest {
 
   /** An open journal whose entries the test writes itself. */
   private static final class Entries implements AutoCloseable {
-    final DeletedEventsPurge purge = new DeletedEventsPurge();
+    final DeletedEventsPurge purge;
     final StoreDirectory files;
     final GroupCommit commits;
 
     /** Nothing is purged until the test starts the purge. */
     Entries(JournalSettings settings) throws IOException {
+      purge = new DeletedEventsPurge(settings.fsync());
       files = StoreDirectory.open(settings, purge);
       commits = files.newGroupCommit();
       commits.start();
@@ -163,6 +165,52 @@ class DeletedEventsPurgeTest {
         }
         entries.assertLeveldbHas(stream, stream + 1, 1_100);
       }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false, 201", "true, true, 201", "false, false, 1", "false, true, 1"})
+  void a_quiet_journal_purges_what_a_synced_log_has_deleted(
+      boolean fsync, boolean isRestarted, long firstLeft) throws Exception {
+    Entries entries = new Entries(settings(true, fsync));
+    try {
+      entries.write(1, 300, new Puts());
+      entries.moveAll();
+      if (isRestarted) {
+        entries.commit(deletion(1, 200, 300));
+        entries.close();
+        entries = new Entries(settings(true, fsync));
+        entries.purge.start(entries.files);
+      } else {
+        entries.purge.start(entries.files);
+        entries.purge.await();
+        entries.commit(deletion(1, 200, 300));
+        entries.purge.logged(1, 200);
+      }
+      entries.purge.await();
+
+      entries.assertLeveldbHas(1, firstLeft, 300);
+    } finally {
+      entries.close();
+    }
+  }
+
+  /** The mover may have chosen these events before they were deleted. */
+  @Test
+  void events_that_leveldb_gets_after_a_purge_go_with_the_next_one() throws Exception {
+    try (Entries entries = new Entries(settings(true, true))) {
+      entries.purge.start(entries.files);
+      entries.write(1, 300, new Puts());
+      entries.purge.logged(1, 200);
+      entries.purge.await();
+      entries.moveAll();
+      entries.assertLeveldbHas(1, 1, 300);
+
+      entries.commit(deletion(1, 200, 300));
+      entries.moveAll();
+      entries.purge.await();
+
+      entries.assertLeveldbHas(1, 201, 300);
     }
   }
 

@@ -13,7 +13,9 @@ public final class ShardMemory {
   /** More at once would not make a write cheaper. */
   private static final int MAX_UNWRITTEN_BYTES = 256 << 10;
 
-  /** What all shards together may borrow for the pieces of large commands, in a usual heap. */
+  /**
+   * The most that all shards together may borrow for the pieces of large commands, in a usual heap.
+   */
   private static final int LENT_BYTES = 16 << 20;
 
   /** The filters of receipts, sends and timers may grow to one part in so many of the heap. */
