@@ -21,7 +21,7 @@
       **/ChunkStream.java,**/Directories.java,**/FileAccess.java,**/FreeNames.java,**/Printable.java,**/ScratchFile.java,**/Varints.java,
       **/Envelopes.java,**/EventParts.java,**/ReferenceCounts.java,**/ObjectCodec.java,**/Pending.java,**/Serialized.java,
       **/GuardedReplay.java,**/Interception.java,**/Recoveries.java,**/Recovery.java,
-      **/WritePlugin.java
+      **/WritePlugin.java,**/JournalOfLogs.java
     </javadoc.internalSources>
   </properties>
 

@@ -18,7 +18,8 @@
     <javadoc.internalSources>
       **/FrameArchive.java,**/paxos/**,**/support/**,**/Outbox.java,
       **/raft/Raft*,**/LogEvent.java,**/Output.java,**/PersistentState.java,**/Refusal.java,
-      **/SnapshotFile.java,**/Vote.java,**/raft/Leader*,**/CatchUpPermit.java,**/CopyPermit.java
+      **/SnapshotFile.java,**/Vote.java,**/raft/Leader*,**/CatchUpPermit.java,**/CopyPermit.java,
+      **/WriteLatencies.java
     </javadoc.internalSources>
   </properties>
 

@@ -23,9 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
@@ -51,7 +49,7 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   private static final String PATH = "troupe.persistence.leveldb.journal";
   private static final Future<Boolean> NOTHING_WRITTEN = Futures.successful(true);
 
-  private static final ReferenceCounts<JournalSettings, EventStore> OPEN = new ReferenceCounts<>();
+  static final ReferenceCounts<JournalSettings, EventStore> OPEN = new ReferenceCounts<>();
 
   private final ReferenceCounts.Lease<JournalSettings, EventStore> lease;
   private final PersistentReprCodec codec;
@@ -73,31 +71,6 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     /** Ends this use of the journal. Call it once. */
     @Override
     void close();
-  }
-
-  /** The open journal of a node's logs, which read single events back. */
-  @InternalApi
-  public static final class OpenedForLogs implements AutoCloseable {
-    private final ReferenceCounts.Lease<JournalSettings, EventStore> lease;
-
-    private OpenedForLogs(ReferenceCounts.Lease<JournalSettings, EventStore> lease) {
-      this.lease = lease;
-    }
-
-    /** Returns an event that this serializer has written; see {@link EventStore#read}. */
-    public Optional<Object> read(
-        String persistenceId, long sequenceNr, BiFunction<byte[], String, Object> serializer) {
-      return lease
-          .present()
-          .flatMap(it -> it.read(persistenceId, sequenceNr))
-          .map(it -> serializer.apply(it.event().bytes(), it.event().manifest()));
-    }
-
-    /** Ends this use of the journal. Call it once. */
-    @Override
-    public void close() {
-      lease.release();
-    }
   }
 
   public LeveldbJournal(Config config, String path) {
@@ -146,22 +119,6 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   }
 
   /**
-   * Opens the journal as {@link #open(Config, String)} does, for the logs of a node. If it was open
-   * already, the last two arguments have no effect.
-   *
-   * @param onSync is told how many nanoseconds it took to write and sync each batch. It runs on the
-   *     journal's thread, and must neither block nor throw
-   * @param wakes runs what wakes the journal's thread, at once or when more writes have gathered
-   */
-  @InternalApi
-  public static OpenedForLogs open(Config config, String path, LongConsumer onSync, Executor wakes)
-      throws IOException {
-    JournalSettings settings = settingsAt(config, path);
-    return new OpenedForLogs(
-        OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync, wakes)));
-  }
-
-  /**
    * Completes when no file of a journal holds an event that was deleted before this call. That
    * rewrites all its events. It fails if the journal is not open, or is closed meanwhile.
    *
@@ -200,7 +157,7 @@ public final class LeveldbJournal extends AsyncWriteJournal {
     settingsAt(config, path);
   }
 
-  private static JournalSettings settingsAt(Config config, String path) {
+  static JournalSettings settingsAt(Config config, String path) {
     Config fallback = config.getConfig("pekko.persistence.journal-plugin-fallback");
     return JournalSettings.of(config.getConfig(path).withFallback(fallback), path);
   }

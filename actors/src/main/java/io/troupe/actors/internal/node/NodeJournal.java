@@ -11,6 +11,7 @@ import io.troupe.actors.internal.cycle.CyclePool;
 import io.troupe.actors.internal.cycle.Step;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.leveldb.JournalOfLogs;
 import io.troupe.persistence.leveldb.LeveldbJournal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ final class NodeJournal implements AutoCloseable {
 
   private final TroupeSettings settings;
   private final DataDirectory directory;
-  private LeveldbJournal.@Nullable OpenedForLogs embedded;
+  private @Nullable JournalOfLogs embedded;
   private boolean checked;
   private volatile LongConsumer onSync = nanos -> {};
 
@@ -135,7 +136,7 @@ final class NodeJournal implements AutoCloseable {
       new JournalPluginRecord(directory).requireEmbedded();
       identity.check();
       embedded =
-          LeveldbJournal.open(
+          JournalOfLogs.open(
               journal.withFallback(settings.config()),
               OWN_JOURNAL,
               nanos -> onSync.accept(nanos),

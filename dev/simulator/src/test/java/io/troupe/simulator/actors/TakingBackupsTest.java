@@ -284,7 +284,7 @@ class TakingBackupsTest extends StoreSteps {
             world.pass(Duration.ofSeconds(1));
             assertThat(List.of(ageOfNewest(), reportedAge(2))).allMatch(age -> age.toSeconds() < 3);
           }
-          world.await("a cut is always open", () -> openCuts(1) == 0);
+          world.await("a cut is always open", this::haveLeadersNoCut);
           assertThat(listed()).noneMatch(backup -> backup.id().endsWith("-2.1"));
 
           assertThat(requireDone(full).isFull()).isTrue();
@@ -437,6 +437,15 @@ class TakingBackupsTest extends StoreSteps {
         .map(Finding::line)
         .filter(it -> it.contains("backup"))
         .toList();
+  }
+
+  /** A follower may apply the end of one cut together with the beginning of the next. */
+  private boolean haveLeadersNoCut() {
+    return IntStream.range(0, 3)
+        .allMatch(node ->
+            world.shards(node).all().stream()
+                .filter(shard -> shard.leader().equals(Optional.of(new NodeId("n" + (node + 1)))))
+                .allMatch(shard -> shard.link().cuts().count() == 0));
   }
 
   private int openCuts(int node) {

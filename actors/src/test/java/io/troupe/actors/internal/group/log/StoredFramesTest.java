@@ -11,7 +11,7 @@ import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.paxos.RoleKit;
 import io.troupe.actors.internal.upgrade.LogWithoutMembers;
 import io.troupe.persistence.internal.settings.Heap;
-import io.troupe.persistence.leveldb.LeveldbJournal;
+import io.troupe.persistence.leveldb.JournalOfLogs;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
@@ -53,7 +53,7 @@ class StoredFramesTest {
   private final AtomicInteger reads = new AtomicInteger();
 
   @TempDir Path directory;
-  private LeveldbJournal.OpenedForLogs journal;
+  private JournalOfLogs journal;
   private Props props;
   private ActorRef<Object> log;
   private long writes;
@@ -66,7 +66,7 @@ class StoredFramesTest {
             .withFallback(ConfigFactory.load().getConfig(JOURNAL))
             .atPath("logs");
     journal =
-        LeveldbJournal.open(
+        JournalOfLogs.open(
             config.withFallback(ConfigFactory.load()), "logs", _ -> {}, Runnable::run);
     JournalPlugin.Reader counted =
         (id, sequenceNr, serializer) -> {

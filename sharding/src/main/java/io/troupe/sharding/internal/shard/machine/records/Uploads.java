@@ -44,8 +44,9 @@ public final class Uploads {
     }
     byte[] key = keys.part(part.getUpload().toByteArray(), part.getNumber());
     if (overlay.get(key).isEmpty()) {
+      long before = overlay.bytes();
       overlay.add(key, part.getBytes().toByteArray());
-      recentBytes += part.getBytes().size();
+      recentBytes += overlay.bytes() - before;
     } else {
       overlay.put(key, part.getBytes().toByteArray());
     }
@@ -53,7 +54,7 @@ public final class Uploads {
   }
 
   /**
-   * Returns the bytes of the pieces that have come since the last write, and since the last upload
+   * Returns the memory of the pieces that have come since the last write, and since the last upload
    * has ended. If their upload ends before the next write, they never reach the database.
    */
   public long recentBytes() {
