@@ -111,6 +111,7 @@ class ArchitectureTest {
           "leveldb",
           Set.of(
               "LeveldbJournal",
+              "JournalOfLogs",
               "LeveldbReadJournal",
               "LeveldbReadJournalProvider",
               "LeveldbStateStore",
