@@ -50,7 +50,8 @@ class ArchitectureTest {
                             .matches(".*[.](PekkoFeature|PekkoVersion|PluginContract)")
                         // A node opens the embedded journal before its actors start.
                         && !used.getName()
-                            .startsWith("io.troupe.persistence.leveldb.LeveldbJournal")
+                            .matches(
+                                "io.troupe.persistence.leveldb.(LeveldbJournal.*|JournalOfLogs)")
                         // What the surroundings of a node open for the states of groups.
                         && !used.getName()
                             .matches(
