@@ -156,14 +156,16 @@ class MailboxTest extends Cases {
     return dispatcherOf(run, DispatcherSelector.sameAsParent()).toString().contains("troupe");
   }
 
-  /** Returns the dispatcher for a message and for a timer. */
+  /**
+   * Returns the dispatcher for a message and for a timer. A busy one may have got extra threads.
+   */
   private static List<Object> dispatcherOf(Run run, Props props) {
     Observations seen = new Observations();
     Behavior<Object> behavior =
         Behaviors.withTimers(timers -> {
           timers.startSingleTimer("timer", Entities.AFTER_IDLING);
-          return Behaviors.receiveMessage(
-              message -> seen.add(Thread.currentThread().getName().replaceAll("-\\d+$", "")));
+          return Behaviors.receiveMessage(message ->
+              seen.add(Thread.currentThread().getName().replaceAll("-\\d+(-extra)?$", "")));
         });
     Entities.start(run, context -> behavior, type -> type.withEntityProps(props)).tell("message");
     return seen.next(2);
