@@ -124,11 +124,6 @@ public record RaftSettings(
     return latest - Math.floorMod(latest, Duration.ofSeconds(1).toNanos());
   }
 
-  /** Returns about how many bytes of log there are while no follower needs more. */
-  public long usualLogBytes() {
-    return retainedBytes + 2 * snapshotAfterBytes;
-  }
-
   private static void positive(String what, long value) {
     if (value <= 0) {
       throw new IllegalArgumentException(what + " must be positive: " + value);
