@@ -155,9 +155,13 @@ public final class ForkedJvm implements AutoCloseable {
     throw failure(process.onExit().join().exitValue());
   }
 
+  /** Returns what the JVM has logged, without stack frames. */
+  List<String> log() throws IOException {
+    return Files.readAllLines(log).stream().filter(line -> !line.startsWith("\tat ")).toList();
+  }
+
   private RunFailed failure(int exitCode) throws IOException {
-    List<String> lines =
-        Files.readAllLines(log).stream().filter(line -> !line.startsWith("\tat ")).toList();
+    List<String> lines = log();
     String reason =
         lines.stream()
             .filter(line -> line.startsWith(FAILED))

@@ -92,6 +92,14 @@ public final class ForkedNodes implements AutoCloseable {
     return answers;
   }
 
+  /** Prints what each node has logged. */
+  public void printLogs() throws IOException {
+    for (int node = 0; node < jvms.size(); node++) {
+      System.err.println("The log of node " + node + ":");
+      jvms.get(node).log().forEach(System.err::println);
+    }
+  }
+
   /** Sends SIGKILL to the JVM of the node with the highest number. */
   public void killLast() throws IOException {
     ProcessHandle.of(jvms.get(jvms.size() - 1).pid()).ifPresent(ForkedJvm::end);

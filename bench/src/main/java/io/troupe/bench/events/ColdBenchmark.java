@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
     name = "cold",
     description = {
       "Starts three JVMs in each round, and gives them a first burst: 64 callers, and 25 events of",
-      "1 KB in a write. Counts the elections, and the wrong and missing answers."
+      "1 KB in a write. Counts the elections, and the wrong and missing answers.",
+      "Prints the nodes' logs after a start with an election."
     })
 public final class ColdBenchmark extends NodesBenchmark {
 
@@ -107,6 +108,9 @@ public final class ColdBenchmark extends NodesBenchmark {
           jvms.turn(Load.atFullSpeed(Load.Kind.BURST), seconds, /* restSeconds= */ 0)
               .with(Figure.START_SECONDS, startSeconds)
               .with(Figure.ELECTIONS, jvms.terms() - terms);
+      if (run.get(Figure.ELECTIONS) > 0) {
+        jvms.printLogs();
+      }
       jvms.readBack();
       return new MeasuredRun(run.figures(), jvms.counts().settings());
     }

@@ -299,6 +299,10 @@ final class ContestantJvms implements AutoCloseable {
         .sum();
   }
 
+  void printLogs() throws IOException {
+    nodes.printLogs();
+  }
+
   /** Returns the number of nodes that run. */
   int size() {
     return nodes.size();
