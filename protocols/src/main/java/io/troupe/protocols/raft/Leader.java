@@ -42,6 +42,7 @@ final class Leader implements RaftRole {
 
   private final RaftContext context;
   private final VotingRules ballots;
+  private final Followers followers;
   private final Replication replication;
   private final Reads reads;
   private final Reconfiguration reconfiguration;
@@ -70,10 +71,12 @@ final class Leader implements RaftRole {
     this.mayCommitNanos = othersUntilNanos > nowNanos ? othersUntilNanos : Long.MAX_VALUE;
     this.context = context;
     this.ballots = new VotingRules(context);
-    this.replication = new Replication(context, nowNanos);
-    this.transfer = new LeadershipTransfer(context, replication, othersUntilNanos, nowNanos);
-    this.reads = new Reads(context, replication, transfer::claimLease);
-    this.reconfiguration = new Reconfiguration(context, replication);
+    this.followers = new Followers(context, nowNanos);
+    this.replication = new Replication(context, followers);
+    this.transfer =
+        new LeadershipTransfer(context, followers, replication, othersUntilNanos, nowNanos);
+    this.reads = new Reads(context, followers, replication, transfer::claimLease);
+    this.reconfiguration = new Reconfiguration(context, followers);
     this.busyNanos = nowNanos;
     this.leaveNanos = reconfiguration.endsLeadership() ? nowNanos : Long.MAX_VALUE;
     if (context.lacksState) {
@@ -128,7 +131,7 @@ final class Leader implements RaftRole {
   @Override
   public RaftRole onTick(long nowNanos) {
     RaftSettings settings = context.settings;
-    if (replication.missesQuorum(nowNanos)) {
+    if (followers.missesQuorum(nowNanos)) {
       context.because("no quorum heard within the election timeout");
       return Follower.withoutQuorum(context, nowNanos);
     }
@@ -175,12 +178,12 @@ final class Leader implements RaftRole {
         && isSteady(nowNanos)
         && context.commitIndex() == context.log().last().index()
         && context.durableLog.oldestPendingNanos() == Long.MAX_VALUE
-        && replication.mayRest();
+        && followers.mayRest();
   }
 
   /** Falls silent once all who can be reached have agreed to rest. */
   private void noteRest(long nowNanos) {
-    if (replication.isResting()) {
+    if (followers.isResting()) {
       heartbeatDueNanos = RaftSettings.nextBeatAtRestNanos(nowNanos);
     }
   }
@@ -206,7 +209,7 @@ final class Leader implements RaftRole {
 
   private void wake(long nowNanos, long patienceNanos) {
     busyNanos = nowNanos;
-    replication.wake(nowNanos);
+    followers.wake(nowNanos);
     heartbeatDueNanos = Math.min(heartbeatDueNanos, nowNanos + patienceNanos);
   }
 
@@ -225,10 +228,10 @@ final class Leader implements RaftRole {
 
   @Override
   public RaftRole onPeerUnreachable(NodeId peer, long nowNanos) {
-    if (feeds(peer) && !replication.restsWithout(peer)) {
+    if (feeds(peer) && !followers.restsWithout(peer)) {
       wake(nowNanos);
     }
-    replication.find(peer).ifPresent(replication::onUnreachable);
+    followers.find(peer).ifPresent(replication::onUnreachable);
     return this;
   }
 
@@ -324,7 +327,7 @@ final class Leader implements RaftRole {
    * Returns whether nobody had been elected for a later term when these nodes gave this support.
    */
   boolean isConfirmedBy(Map<NodeId, Long> support, long nowNanos) {
-    return isAlone(nowNanos) && replication.isConfirmedBy(support);
+    return isAlone(nowNanos) && followers.isConfirmedBy(support);
   }
 
   private boolean isAlone(long nowNanos) {
@@ -344,13 +347,13 @@ final class Leader implements RaftRole {
 
   /** Tells {@code node} who leads, whether it is a member or not. */
   void inform(NodeId node, long nowNanos) {
-    replication.inform(node, nowNanos);
-    replication.find(node).ifPresent(peer -> replication.heartbeat(peer, nowNanos));
+    followers.inform(node, nowNanos);
+    followers.find(node).ifPresent(peer -> replication.heartbeat(peer, nowNanos));
   }
 
   /** Returns whether {@code node} gets the log: a member, or one that was. */
   boolean feeds(NodeId node) {
-    return replication.find(node).isPresent();
+    return followers.find(node).isPresent();
   }
 
   /** Returns whether {@code target} answers and has everything that is committed. */
@@ -360,7 +363,7 @@ final class Leader implements RaftRole {
 
   Map<NodeId, Long> lag() {
     return context.membership.peers().stream()
-        .flatMap(id -> replication.find(id).stream())
+        .flatMap(id -> followers.find(id).stream())
         .collect(Collectors.toMap(peer -> peer.id, replication::lagOf));
   }
 
@@ -395,12 +398,12 @@ final class Leader implements RaftRole {
 
   void onFollowerWatched(NodeId node, long nowNanos) {
     long until = nowNanos + RaftInput.FollowerWatched.DURATION.toNanos();
-    replication.find(node).ifPresent(peer -> peer.watchedUntil(until));
+    followers.find(node).ifPresent(peer -> peer.watchedUntil(until));
     replication.tellWatchedFollowers(nowNanos);
   }
 
   void onCopyPermitted(NodeId to, long nowNanos) {
-    replication.find(to).ifPresent(peer -> replication.feed(peer, nowNanos));
+    followers.find(to).ifPresent(peer -> replication.feed(peer, nowNanos));
   }
 
   /** Refuses the reads that only a leader can finish. A lease that was claimed stays valid. */
@@ -413,7 +416,7 @@ final class Leader implements RaftRole {
   RaftRole stepDown(String why, long nowNanos) {
     context.because(why);
     RaftMessage request = new RequestPreVote(context.term(), context.log().last());
-    replication.peers().forEach(peer -> context.outbox.sendInParallel(peer.id, request));
+    followers.all().forEach(peer -> context.outbox.sendInParallel(peer.id, request));
     return Follower.withoutLeader(context, nowNanos);
   }
 
@@ -445,7 +448,7 @@ final class Leader implements RaftRole {
     context.persist(new FrameAppended(frame));
     uncommittedBytes += frame.sizeBytes();
     if (frame.kind() == Frame.Kind.MEMBERS) {
-      replication.membersChanged(nowNanos);
+      followers.membersChanged(nowNanos);
     }
     replication.onAppended(frame, isSteady && frame.kind() == Frame.Kind.COMMANDS, nowNanos);
   }
@@ -463,7 +466,7 @@ final class Leader implements RaftRole {
       return;
     }
     long before = context.commitIndex();
-    long reached = replication.durableOnQuorum();
+    long reached = followers.durableOnQuorum();
     if (reached > before && context.log().termAt(reached) == context.term()) {
       for (Frame frame : context.log().between(before, reached)) {
         uncommittedBytes -= frame.term() == context.term() ? frame.sizeBytes() : 0;
@@ -479,9 +482,9 @@ final class Leader implements RaftRole {
   /** Returns the peer that sent an answer, unless the answer is of no use in this term. */
   private Optional<Peer> hear(
       NodeId from, RaftHeader header, long term, long round, long nowNanos) {
-    boolean isMine = term == context.term() && round <= replication.round();
+    boolean isMine = term == context.term() && round <= followers.round();
     long known = context.membership.members().logOf(from);
-    return replication
+    return followers
         .find(from)
         .filter(peer -> isMine && peer.hear(header, known, round, context.log(), nowNanos));
   }

@@ -20,6 +20,7 @@ final class LeadershipTransfer {
   private record UnderWay(NodeId target, long deadlineNanos, boolean asked) {}
 
   private final RaftContext context;
+  private final Followers followers;
   private final Replication replication;
 
   /** The time until which another replica may be certain to be the only leader. */
@@ -40,8 +41,13 @@ final class LeadershipTransfer {
   private long diskKeptUpNanos;
 
   LeadershipTransfer(
-      RaftContext context, Replication replication, long othersUntilNanos, long nowNanos) {
+      RaftContext context,
+      Followers followers,
+      Replication replication,
+      long othersUntilNanos,
+      long nowNanos) {
     this.context = context;
+    this.followers = followers;
     this.replication = replication;
     this.othersUntilNanos = othersUntilNanos;
     this.diskKeptUpNanos = nowNanos;
@@ -65,7 +71,7 @@ final class LeadershipTransfer {
   void begin(Optional<NodeId> wanted, long nowNanos) {
     long deadline = nowNanos + context.settings.electionTimeoutNanos();
     Optional<Peer> target =
-        replication.peers().stream()
+        followers.all().stream()
             .filter(peer -> wanted.isEmpty() || wanted.get().equals(peer.id))
             .filter(peer -> context.membership.quorums().contains(peer.id))
             .max(
@@ -96,7 +102,7 @@ final class LeadershipTransfer {
       return;
     }
     NodeId target = underWay.target();
-    long match = replication.find(target).map(Peer::matchIndex).orElse(0L);
+    long match = followers.find(target).map(Peer::matchIndex).orElse(0L);
     long last = context.log().last().index();
     if (match == last && (context.commitIndex() == last || context.lacksState)) {
       hasAsked = true;
@@ -125,7 +131,7 @@ final class LeadershipTransfer {
     boolean mayHave = !hasAsked && underWay == null && nowNanos >= othersUntilNanos;
     return mayHave && context.hasLeases()
         ? Math.min(
-            replication.supportedUntilNanos(), nowNanos + context.settings.electionTimeoutNanos())
+            followers.supportedUntilNanos(), nowNanos + context.settings.electionTimeoutNanos())
         : Long.MIN_VALUE;
   }
 
@@ -162,9 +168,9 @@ final class LeadershipTransfer {
   /** Returns whether {@code target} answers and has everything that is committed. */
   boolean isPossible(NodeId target, long nowNanos) {
     long patience = context.settings.silenceNanos() + context.settings.heartbeatIntervalNanos();
-    return replication
+    return followers
         .find(target)
-        .filter(peer -> nowNanos - replication.countedNanos(peer, nowNanos) < patience)
+        .filter(peer -> nowNanos - followers.countedNanos(peer, nowNanos) < patience)
         .filter(peer -> replication.hasAllCommitted(peer))
         .isPresent();
   }

@@ -15,6 +15,7 @@ import java.util.function.LongUnaryOperator;
  */
 final class Reads {
   private final RaftContext context;
+  private final Followers followers;
   private final Replication replication;
   private final LongUnaryOperator lease;
   private List<Long> waiting = new ArrayList<>();
@@ -25,9 +26,11 @@ final class Reads {
   /**
    * @param lease returns until when this replica is certain to lead, given the present time
    */
-  Reads(RaftContext context, Replication replication, LongUnaryOperator lease) {
+  Reads(
+      RaftContext context, Followers followers, Replication replication, LongUnaryOperator lease) {
     this.lease = lease;
     this.context = context;
+    this.followers = followers;
     this.replication = replication;
   }
 
@@ -69,7 +72,7 @@ final class Reads {
   }
 
   private void serve(long nowNanos) {
-    if (!confirming.isEmpty() && replication.answeredByQuorum() >= confirmingRound) {
+    if (!confirming.isEmpty() && followers.answeredByQuorum() >= confirmingRound) {
       context.outbox.emit(new Output.ReadReady(confirming, readIndex, lease.applyAsLong(nowNanos)));
       confirming = List.of();
     }

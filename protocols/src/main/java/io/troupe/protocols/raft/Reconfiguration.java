@@ -14,11 +14,11 @@ import java.util.function.Predicate;
  */
 final class Reconfiguration {
   private final RaftContext context;
-  private final Replication replication;
+  private final Followers followers;
 
-  Reconfiguration(RaftContext context, Replication replication) {
+  Reconfiguration(RaftContext context, Followers followers) {
     this.context = context;
-    this.replication = replication;
+    this.followers = followers;
   }
 
   /**
@@ -74,12 +74,12 @@ final class Reconfiguration {
    */
   private Optional<Refusal> refusalToDoWithout(Members members, NodeId lost, long nowNanos) {
     Members others = members.renewing(lost);
-    if (hasMajority(others, id -> replication.canRelyOn(id, nowNanos))) {
+    if (hasMajority(others, id -> followers.canRelyOn(id, nowNanos))) {
       return Optional.empty();
     }
-    boolean hasItsLog = replication.canRelyOn(lost, nowNanos);
-    if (hasMajority(others, id -> replication.isHeard(id, nowNanos))
-        || (!hasItsLog && replication.isHeard(lost, nowNanos))) {
+    boolean hasItsLog = followers.canRelyOn(lost, nowNanos);
+    if (hasMajority(others, id -> followers.isHeard(id, nowNanos))
+        || (!hasItsLog && followers.isHeard(lost, nowNanos))) {
       return Optional.of(new Refusal.LeaderIsNew());
     }
     String why =
@@ -102,7 +102,7 @@ final class Reconfiguration {
 
   private boolean areHeard(Members members, long nowNanos) {
     return members.stage() != Members.Stage.JOINT
-        || hasMajority(members, id -> replication.isHeard(id, nowNanos));
+        || hasMajority(members, id -> followers.isHeard(id, nowNanos));
   }
 
   private static boolean hasMajority(Members members, Predicate<NodeId> counts) {
@@ -126,9 +126,9 @@ final class Reconfiguration {
     }
     return switch (members.stage()) {
       case LEARNING ->
-          replication.haveLearnt(members.learners(), nowNanos)
+          followers.haveLearnt(members.learners(), nowNanos)
                   && areHeard(members.advanced(), nowNanos)
-              ? Optional.of(members.with(replication.logsOf(members.learners())).advanced())
+              ? Optional.of(members.with(followers.logsOf(members.learners())).advanced())
               : Optional.empty();
       case JOINT -> Optional.of(members.advanced());
       case SETTLED, DESTROYED -> Optional.empty();

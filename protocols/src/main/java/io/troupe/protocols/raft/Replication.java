@@ -10,263 +10,37 @@ import io.troupe.protocols.raft.RaftMessage.AppendAccepted;
 import io.troupe.protocols.raft.RaftMessage.AppendEntries;
 import io.troupe.protocols.raft.RaftMessage.AppendRejected;
 import io.troupe.protocols.raft.RaftMessage.SnapshotChunkAccepted;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Does a leader's part of log replication (§5.3). It feeds every follower as its {@link Progress}
- * allows, and counts rounds, so that an answer tells after which moment it was given.
+ * allows.
  */
 final class Replication {
   /** A disk may take long to make a large snapshot durable. */
   private static final int STALLS_UNTIL_FORGOTTEN = 6;
 
-  /** Election timeouts for which a node that is no member any more gets the log. */
-  private static final int LINGERING_TIMEOUTS = 10;
-
   private final RaftContext context;
-  private final Map<NodeId, Peer> peers = new LinkedHashMap<>();
+  private final Followers followers;
   private final Sparing sparing;
-  private long round;
 
-  /** The round in which the followers were told to rest; 0 if they were not. */
-  private long restRound;
-
-  Replication(RaftContext context, long nowNanos) {
+  Replication(RaftContext context, Followers followers) {
     this.context = context;
+    this.followers = followers;
     this.sparing = new Sparing(context);
-    for (NodeId id : context.membership.peers()) {
-      peers.put(id, newPeer(id, context.compaction.heldByAll(), nowNanos));
-    }
-  }
-
-  /**
-   * Takes new members in. Nodes that are no members any more get the log a little longer, so that
-   * they learn of it.
-   */
-  void membersChanged(long nowNanos) {
-    for (NodeId id : context.membership.peers()) {
-      Peer known = peers.get(id);
-      if (known != null && known.leavesNanos() < Long.MAX_VALUE) {
-        peers.remove(id); // it was no member: what it had answered may be gone
-      }
-      add(id, nowNanos);
-    }
-    peers.values().forEach(peer -> linger(peer, nowNanos));
-  }
-
-  /** Sends the log to a node that takes itself for a member and looks for its leader. */
-  void inform(NodeId stranger, long nowNanos) {
-    linger(add(stranger, nowNanos), nowNanos);
-  }
-
-  /** Takes in a node, if it is new. What it answers to earlier rounds will not count. */
-  private Peer add(NodeId id, long nowNanos) {
-    Peer known = peers.get(id);
-    if (known != null) {
-      return known;
-    }
-    round++;
-    Peer added = newPeer(id, 0, nowNanos);
-    peers.put(id, added);
-    return added;
-  }
-
-  private void linger(Peer peer, long nowNanos) {
-    if (!context.membership.peers().contains(peer.id)) {
-      peer.leavesAt(nowNanos + LINGERING_TIMEOUTS * context.settings.electionTimeoutNanos());
-    }
-  }
-
-  private Peer newPeer(NodeId id, long presumedIndex, long nowNanos) {
-    return new Peer(id, round, context.log().last().index() + 1, presumedIndex, nowNanos);
-  }
-
-  /** Returns whether all who are to become members have caught up with the log. */
-  boolean haveLearnt(Collection<NodeId> learners, long nowNanos) {
-    long patience = context.settings.electionTimeoutNanos();
-    long last = context.log().last().index();
-    boolean all = true;
-    for (NodeId learner : learners) {
-      all &= peers.get(learner) != null && peer(learner).keepsUp(last, nowNanos, patience);
-    }
-    return all;
-  }
-
-  /** Returns which log each of {@code learners} has that has answered. */
-  Map<NodeId, Long> logsOf(Collection<NodeId> learners) {
-    return learners.stream().collect(Collectors.toMap(id -> id, id -> peer(id).log()));
-  }
-
-  Collection<Peer> peers() {
-    return peers.values();
-  }
-
-  /** Returns what is known of a node, unless it has nothing to do with the group. */
-  Optional<Peer> find(NodeId id) {
-    return Optional.ofNullable(peers.get(id));
-  }
-
-  private Peer peer(NodeId id) {
-    return find(id)
-        .orElseThrow(() -> new IllegalStateException(id + " is not a follower of this leader"));
-  }
-
-  /** Returns the index that is durable on a quorum, this replica's own disk included (I11). */
-  long durableOnQuorum() {
-    return context
-        .membership
-        .quorums()
-        .reachedByQuorum(
-            id -> id.equals(context.self) ? context.durableLog.index() : peer(id).countedMatch());
-  }
-
-  /** Returns until when a quorum follows this leader for certain. */
-  long supportedUntilNanos() {
-    return context
-        .membership
-        .quorums()
-        .reachedByQuorum(id ->
-            id.equals(context.self)
-                ? Long.MAX_VALUE
-                : context.promises.receivedUntil(id, peer(id).support()));
-  }
-
-  /**
-   * Returns whether a quorum still followed this leader when their nodes gave this support. No
-   * clock is needed: before a follower helps another replica to lead, its node's support gets a new
-   * number. The exception is a transfer, so ask this only if none has begun in this term.
-   */
-  boolean isConfirmedBy(Map<NodeId, Long> support) {
-    return context
-            .membership
-            .quorums()
-            .reachedByQuorum(id ->
-                id.equals(context.self) || peer(id).followsUnder(support.getOrDefault(id, 0L))
-                    ? 1
-                    : 0)
-        > 0;
-  }
-
-  /** Returns the latest round that a quorum has answered. */
-  long answeredByQuorum() {
-    return context
-        .membership
-        .quorums()
-        .reachedByQuorum(id -> id.equals(context.self) ? round : peer(id).countedRound());
-  }
-
-  /**
-   * Returns whether no quorum has been heard for an election timeout, and the time that busy
-   * followers have beyond it. The leader steps down then (check-quorum, diss. §6.2).
-   */
-  boolean missesQuorum(long nowNanos) {
-    long heardNanos =
-        context
-            .membership
-            .quorums()
-            .reachedByQuorum(id ->
-                id.equals(context.self)
-                    ? nowNanos
-                    : countedNanos(peer(id), nowNanos) + context.stallNanos(id));
-    return nowNanos - heardNanos >= context.settings.electionTimeoutNanos();
-  }
-
-  /** Returns whether a voter counts, and is heard as {@link #missesQuorum} demands it. */
-  boolean isHeard(NodeId voter, long nowNanos) {
-    return voter.equals(context.self)
-        || find(voter)
-            .filter(Peer::counts)
-            .map(peer -> nowNanos - countedNanos(peer, nowNanos) - context.stallNanos(voter))
-            .filter(silence -> silence < context.settings.electionTimeoutNanos())
-            .isPresent();
-  }
-
-  /**
-   * Returns whether a voter has just shown that it counts. A reachable node may have lost its log.
-   */
-  boolean canRelyOn(NodeId voter, long nowNanos) {
-    long since = nowNanos - context.settings.electionTimeoutNanos();
-    return voter.equals(context.self) || peer(voter).hasCountedSince(since);
-  }
-
-  /**
-   * Returns when an answer of {@code peer} that counts was heard. One that has agreed to rest is
-   * heard as long as its node is reachable.
-   */
-  long countedNanos(Peer peer, long nowNanos) {
-    return rests(peer) ? nowNanos : peer.countedNanos();
-  }
-
-  private boolean rests(Peer peer) {
-    return restRound > 0 && peer.countedRound() >= restRound && context.reachable.contains(peer.id);
-  }
-
-  /**
-   * Returns whether all who can be reached have the whole log, and are a quorum with this replica.
-   * A former member must not rest: nobody would tell it of the next leader.
-   */
-  boolean mayRest() {
-    long last = context.log().last().index();
-    boolean haveAll =
-        peers.values().stream()
-            .filter(peer -> context.reachable.contains(peer.id))
-            .allMatch(peer -> peer.progress() instanceof Replicating && peer.matchIndex() == last);
-    List<NodeId> reached = new ArrayList<>(context.reachable);
-    reached.add(context.self);
-    boolean areMembers = context.membership.peers().containsAll(peers.keySet());
-    return haveAll && areMembers && context.membership.quorums().isPhase2Quorum(reached);
   }
 
   /** Tells the followers that they may rest, again and again until they have agreed. */
   void rest(long nowNanos) {
-    if (restRound == 0) {
-      round++;
-      restRound = round;
-    }
+    followers.beginRest();
     heartbeat(nowNanos);
-  }
-
-  /** Returns whether all who can be reached have agreed to rest. */
-  boolean isResting() {
-    return restRound > 0
-        && peers.values().stream()
-            .filter(peer -> context.reachable.contains(peer.id))
-            .allMatch(this::rests);
-  }
-
-  /** Returns whether the group is at rest, and has a quorum also without {@code lost}. */
-  boolean restsWithout(NodeId lost) {
-    List<NodeId> others = new ArrayList<>(context.reachable);
-    others.remove(lost);
-    others.add(context.self);
-    return isResting() && context.membership.quorums().isPhase2Quorum(others);
-  }
-
-  /** Ends the rest. Who rested was heard until now. */
-  void wake(long nowNanos) {
-    for (Peer peer : peers.values()) {
-      if (rests(peer)) {
-        peer.countsUntil(nowNanos);
-      }
-    }
-    restRound = 0;
-  }
-
-  /** Returns the latest round that was started. */
-  long round() {
-    return round;
   }
 
   /** Starts a new round: its answers prove that this replica still led after this call. */
   long startRound(long nowNanos) {
-    round++;
+    long round = followers.nextRound();
     heartbeat(nowNanos);
     return round;
   }
@@ -276,8 +50,8 @@ final class Replication {
    * follower that is silent no snapshot is read.
    */
   void heartbeat(long nowNanos) {
-    peers.values().removeIf(peer -> peer.leavesNanos() <= nowNanos);
-    peers.values().forEach(peer -> heartbeat(peer, nowNanos));
+    followers.dropFormerMembers(nowNanos);
+    followers.all().forEach(peer -> heartbeat(peer, nowNanos));
   }
 
   /**
@@ -289,8 +63,8 @@ final class Replication {
   long beat(long nowNanos) {
     long silence = context.settings.silenceNanos();
     long next = nowNanos + silence;
-    peers.values().removeIf(peer -> peer.leavesNanos() <= nowNanos);
-    for (Peer peer : peers.values()) {
+    followers.dropFormerMembers(nowNanos);
+    for (Peer peer : followers.all()) {
       boolean isPatient =
           peer.progress() instanceof Replicating && context.reachable.contains(peer.id);
       if (!isPatient || nowNanos - peer.sentNanos() >= silence) {
@@ -348,10 +122,10 @@ final class Replication {
    * @param maySpare whether the new frame may be held back from a follower
    */
   void onAppended(Frame frame, boolean maySpare, long nowNanos) {
-    if (!maySpare || !sparing.tryHold(frame, peers.values(), nowNanos)) {
+    if (!maySpare || !sparing.tryHold(frame, followers.all(), nowNanos)) {
       sendHeld(nowNanos);
     }
-    for (Peer peer : peers.values()) {
+    for (Peer peer : followers.all()) {
       feed(peer, nowNanos);
     }
   }
@@ -375,7 +149,7 @@ final class Replication {
    */
   void tellWatchedFollowers(long nowNanos) {
     long commit = context.commitIndex();
-    for (Peer peer : peers.values()) {
+    for (Peer peer : followers.all()) {
       if (peer.isWatched(nowNanos) && peer.progress() instanceof Replicating) {
         if (sparing.holds(peer)) {
           sendHeld(nowNanos);
@@ -506,7 +280,7 @@ final class Replication {
 
   /** Counts the reading of a state as progress of all copies: none gets a chunk meanwhile. */
   void onSnapshotBeingRead(long nowNanos) {
-    for (Peer peer : peers.values()) {
+    for (Peer peer : followers.all()) {
       if (peer.progress() instanceof Snapshotting waiting && !isAway(peer, nowNanos)) {
         peer.become(waiting.grown(waiting.offset(), nowNanos));
       }
@@ -520,7 +294,7 @@ final class Replication {
    */
   List<LogNeed> needs(long nowNanos) {
     long since = nowNanos - STALLS_UNTIL_FORGOTTEN * context.settings.diskStallTimeoutNanos();
-    return peers.values().stream()
+    return followers.all().stream()
         .filter(peer -> !(context.compaction.isEmptying() && isAway(peer, nowNanos)))
         .flatMap(peer -> needOf(peer, since).stream())
         .toList();
@@ -558,7 +332,7 @@ final class Replication {
       context.compaction.wantSnapshot(nowNanos);
       return;
     }
-    Peer peer = peers.get(to);
+    Peer peer = followers.find(to).orElse(null);
     if (peer != null
         && peer.progress() instanceof Snapshotting snapshotting
         && snapshotting.position().equals(position)) {
@@ -634,7 +408,12 @@ final class Replication {
     context.outbox.sendInParallel(
         peer.id,
         new AppendEntries(
-            context.term(), prev, frames, context.commitIndex(), round, restRound > 0));
+            context.term(),
+            prev,
+            frames,
+            context.commitIndex(),
+            followers.round(),
+            followers.areToldToRest()));
   }
 
   /** Returns whether the entry before {@code next} is not kept any more. */
@@ -668,6 +447,11 @@ final class Replication {
     peer.become(next);
     context.outbox.emit(
         new Output.SendSnapshotChunk(
-            peer.id, context.term(), next.position(), next.members(), next.offset(), round));
+            peer.id,
+            context.term(),
+            next.position(),
+            next.members(),
+            next.offset(),
+            followers.round()));
   }
 }
