@@ -45,7 +45,7 @@ final class ReplayQueue {
     sendNext();
   }
 
-  /** Ends a page. Completes when nothing of earlier pages waits, so at most two are ever held. */
+  /** Ends a page. Completes when nothing of earlier pages waits, so at most two are ever here. */
   synchronized CompletionStage<Boolean> whenRoom() {
     roomAtSize = sizeOfPage;
     sizeOfPage = 0;

@@ -18,15 +18,20 @@ public record ProtobufCodec<M extends MessageLite>(Parser<M> parser) implements 
   @Override
   public M decode(ByteBuffer bytes) {
     try {
-      // Payloads are views of this one copy. Protobuf would copy a read-only buffer, and them
-      // again.
-      CodedInputStream in = ByteString.copyFrom(bytes.duplicate()).newCodedInput();
-      in.enableAliasing(true);
-      M message = parser.parseFrom(in);
-      in.checkLastTagWas(0);
-      return message;
+      // Protobuf would copy a read-only buffer, and then each payload again.
+      return parseSharing(ByteString.copyFrom(bytes.duplicate()), parser);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException(e);
     }
+  }
+
+  /** Returns a message whose payloads are views of the bytes, and so keep all of them in memory. */
+  public static <M extends MessageLite> M parseSharing(ByteString bytes, Parser<M> parser)
+      throws InvalidProtocolBufferException {
+    CodedInputStream in = bytes.newCodedInput();
+    in.enableAliasing(true);
+    M message = parser.parseFrom(in);
+    in.checkLastTagWas(0);
+    return message;
   }
 }

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.node.plugins.journal;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.base.ProtobufCodec;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import org.apache.pekko.actor.ActorRef;
@@ -88,7 +89,7 @@ public final class EventCodec {
 
   private static EventRecord parse(ByteString record) {
     try {
-      return EventRecord.parseFrom(record);
+      return ProtobufCodec.parseSharing(record, EventRecord.parser());
     } catch (InvalidProtocolBufferException e) {
       throw new JournalException.Damaged("an event is not readable", e);
     }

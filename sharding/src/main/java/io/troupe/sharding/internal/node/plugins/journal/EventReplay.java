@@ -3,10 +3,11 @@ package io.troupe.sharding.internal.node.plugins.journal;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.base.pekko.FailedRecovery;
-import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -21,7 +22,7 @@ import org.apache.pekko.persistence.PersistentRepr;
  *
  * @param run of the actor that has taken the id over; 0 for a reader that has not
  * @param consumer gets the events where users' code runs; if it throws, the replay fails
- * @param room is asked after each page, and completes when the next one may be read
+ * @param room is asked after each page, and completes when the next one may be decoded
  */
 record EventReplay(
     Plugins plugins,
@@ -96,49 +97,75 @@ record EventReplay(
 
   private CompletionStage<Done> read(
       long from, long to, long max, boolean endsWithEvent, Consumer<Page> check) {
-    if (max <= 0 || from > to || to <= 0) {
-      return DONE;
-    }
+    return max <= 0 || from > to || to <= 0
+        ? DONE
+        : take(fetch(from, to), from, to, max, endsWithEvent, check);
+  }
+
+  private CompletionStage<Page> fetch(long from, long to) {
     ReadEvents.Builder which =
         ReadEvents.newBuilder().setPersistenceId(id).setFrom(from).setTo(to).setRun(run);
-    return plugins
-        .read(
-            id,
-            Query.newBuilder().setEvents(which),
-            isAbandoned,
-            page -> {
-              if (page.getMendedAt() >= Math.max(1, from) && page.getMendedAt() <= to) {
-                throw new SkippedMendException(page.getMendedAt());
-              }
-              check.accept(page);
-              page.getItemsList().stream()
-                  .limit(max)
-                  .takeWhile(item -> !isAbandoned.getAsBoolean())
-                  .forEach(this::passOn);
-              return page;
-            })
-        .thenCompose(page -> {
-          if (page.getIsEnd()) {
+    return plugins.read(id, Query.newBuilder().setEvents(which), isAbandoned);
+  }
+
+  /** Passes on the events of a page, and then those of the following pages. */
+  private CompletionStage<Done> take(
+      CompletionStage<Page> fetched,
+      long from,
+      long to,
+      long max,
+      boolean endsWithEvent,
+      Consumer<Page> check) {
+    return fetched.thenComposeAsync(
+        page -> {
+          if (page.getMendedAt() >= Math.max(1, from) && page.getMendedAt() <= to) {
+            throw new SkippedMendException(page.getMendedAt());
+          }
+          check.accept(page);
+          int count = page.getItemsCount();
+          if (page.getIsEnd() || count >= max || page.getItems(count - 1).getNumber() >= to) {
+            passOn(page, max);
             return DONE;
           }
-          int count = page.getItemsCount();
-          long next = page.getItems(count - 1).getNumber() + 1;
+          long last = page.getItems(count - 1).getNumber();
+          // The shard reads while this page is decoded. But a single event may take much memory.
+          CompletionStage<Page> ahead = count > 1 ? fetch(last + 1, to) : null;
+          passOn(page, max);
           return room.get()
-              .thenCompose(made ->
-                  read(
-                      next,
+              .thenCompose(_ ->
+                  take(
+                      ahead == null ? fetch(last + 1, to) : ahead,
+                      last + 1,
                       to,
                       max - count,
                       endsWithEvent,
-                      following -> requireFollows(following, next - 1, endsWithEvent)));
-        });
+                      following -> requireFollows(following, last, endsWithEvent)));
+        },
+        plugins.executor());
   }
 
-  private void passOn(Item event) {
+  /** Decodes all events first: an actor that got each at once would fall asleep before the next. */
+  private void passOn(Page page, long max) {
+    List<PersistentRepr> decoded = new ArrayList<>();
     try {
-      consumer.accept(codec.decode(id, event.getBytes()));
+      page.getItemsList().stream()
+          .limit(max)
+          .takeWhile(_ -> !isAbandoned.getAsBoolean())
+          .forEach(item ->
+              markingFailure(
+                  item.getNumber(), () -> decoded.add(codec.decode(id, item.getBytes()))));
+    } finally { // the events before an unreadable one are passed on, too
+      decoded.stream()
+          .takeWhile(_ -> !isAbandoned.getAsBoolean())
+          .forEach(event -> markingFailure(event.sequenceNr(), () -> consumer.accept(event)));
+    }
+  }
+
+  private static void markingFailure(long sequenceNr, Runnable step) {
+    try {
+      step.run();
     } catch (Throwable thrown) {
-      FailedRecovery.markUnreadable(thrown, FailedRecovery.Step.EVENT, event.getNumber());
+      FailedRecovery.markUnreadable(thrown, FailedRecovery.Step.EVENT, sequenceNr);
       throw thrown;
     }
   }

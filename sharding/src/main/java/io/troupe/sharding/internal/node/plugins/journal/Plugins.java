@@ -203,9 +203,13 @@ public final class Plugins implements Extension {
       Query.Builder query,
       BooleanSupplier isAbandoned,
       Function<Page, T> decode) {
+    return read(persistenceId, query, isAbandoned).thenApplyAsync(decode, executor);
+  }
+
+  /** Reads a page. The stage may end on a thread of consensus. */
+  CompletionStage<Page> read(
+      String persistenceId, Query.Builder query, BooleanSupplier isAbandoned) {
     Query built = query.build();
-    return shardOf(persistenceId)
-        .thenCompose(shard -> shard.read(built, isAbandoned))
-        .thenApplyAsync(decode, executor);
+    return shardOf(persistenceId).thenCompose(shard -> shard.read(built, isAbandoned));
   }
 }

@@ -124,6 +124,11 @@ public final class PackedEvent {
     return end - start;
   }
 
+  /** Returns a view of all its bytes, which must not be changed. */
+  ByteBuffer bytes() {
+    return bytes.slice(start, size());
+  }
+
   ByteBuffer writeTo(ByteBuffer to) {
     return to.put(bytes.array(), bytes.arrayOffset() + start, size());
   }

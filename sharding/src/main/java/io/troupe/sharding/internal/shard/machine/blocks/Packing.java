@@ -43,26 +43,33 @@ public final class Packing {
 
   private static EventBlock pack(List<PackedEvent> events, LZ4Factory lz4) {
     int clearBytes = events.stream().mapToInt(PackedEvent::size).sum();
-    ByteBuffer clear = ByteBuffer.wrap(buffer(CLEAR, clearBytes));
+    ByteBuffer clear = events.size() == 1 ? events.getFirst().bytes() : joined(events, clearBytes);
     Set<String> types = new LinkedHashSet<>();
     Set<String> tags = new LinkedHashSet<>();
     for (PackedEvent event : events) {
-      event.writeTo(clear);
+
       types.add(EntityTypes.of(event.persistenceId()));
       event.forEachTag(tags::add);
     }
     LZ4Compressor compressor = lz4.fastCompressor();
     byte[] packed = buffer(PACKED, compressor.maxCompressedLength(clearBytes));
-    int packedBytes = compressor.compress(clear.array(), 0, clearBytes, packed, 0);
+    int packedBytes =
+        compressor.compress(clear.array(), clear.arrayOffset(), clearBytes, packed, 0);
     return EventBlock.newBuilder()
         .setFirstOffset(events.getFirst().offset())
         .setLastOffset(events.getLast().offset())
         .addAllTypes(types)
         .addAllTags(tags)
         .setClearBytes(clearBytes)
-        .setChecksum(checksumOf(clear.array(), clearBytes))
+        .setChecksum(checksumOf(clear))
         .setPacked(ByteString.copyFrom(packed, 0, packedBytes))
         .build();
+  }
+
+  private static ByteBuffer joined(List<PackedEvent> events, int clearBytes) {
+    ByteBuffer clear = ByteBuffer.wrap(buffer(CLEAR, clearBytes));
+    events.forEach(event -> event.writeTo(clear));
+    return clear.flip();
   }
 
   private static byte[] buffer(ThreadLocal<byte[]> reused, int leastBytes) {
@@ -84,7 +91,7 @@ public final class Packing {
                 (int) Math.min(Integer.MAX_VALUE, (long) MAX_RATIO * packed.length))];
     try {
       if (LZ4.safeDecompressor().decompress(packed, clear) != block.getClearBytes()
-          || checksumOf(clear, clear.length) != block.getChecksum()) {
+          || checksumOf(ByteBuffer.wrap(clear)) != block.getChecksum()) {
         throw new JournalException.Damaged("a block of events has the wrong checksum");
       }
       ByteBuffer bytes = ByteBuffer.wrap(clear);
@@ -124,9 +131,9 @@ public final class Packing {
     return events.isEmpty() ? Optional.empty() : Optional.of(pack(events, lz4));
   }
 
-  private static int checksumOf(byte[] clear, int length) {
+  private static int checksumOf(ByteBuffer clear) {
     CRC32C checksum = new CRC32C();
-    checksum.update(clear, 0, length);
+    checksum.update(clear);
     return (int) checksum.getValue();
   }
 }

@@ -80,8 +80,7 @@ public final class Uploads {
     ByteBuffer whole =
         ByteBuffer.allocate(parts.values().stream().mapToInt(ByteBuffer::remaining).sum());
     parts.values().forEach(whole::put);
-    parts.clear(); // the parser makes another copy
-    return Optional.of(Overlay.parse(whole.flip(), Command.parser()));
+    return Optional.of(Overlay.parseSharing(whole.array(), Command.parser()));
   }
 
   /** Gives up all that are not complete. */

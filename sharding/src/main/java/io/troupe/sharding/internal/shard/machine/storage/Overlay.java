@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine.storage;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
+import io.troupe.sharding.internal.base.ProtobufCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.MessageLite;
 import troupe.shaded.protobuf.Parser;
+import troupe.shaded.protobuf.UnsafeByteOperations;
 
 /**
  * The database with changes that were made to it and are not written yet. So the changes of many
@@ -365,7 +367,20 @@ public final class Overlay {
     try {
       return parser.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      throw new JournalException.Damaged("a record of the state database is not readable", e);
+      throw unreadable(e);
     }
+  }
+
+  /** Does the same without copying the payloads out of the array, which must not change. */
+  public static <M extends MessageLite> M parseSharing(byte[] bytes, Parser<M> parser) {
+    try {
+      return ProtobufCodec.parseSharing(UnsafeByteOperations.unsafeWrap(bytes), parser);
+    } catch (InvalidProtocolBufferException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private static JournalException unreadable(InvalidProtocolBufferException cause) {
+    return new JournalException.Damaged("a record of the state database is not readable", cause);
   }
 }
