@@ -12,8 +12,11 @@ final class Grace {
   /** A lease and its grace are at most this together. Downing relies on that. */
   private static final long MAX_SILENCE_NANOS = Duration.ofMillis(1_500).toNanos();
 
-  /** The grace after a late beat is so many times its lateness. */
-  private static final int FACTOR = 5;
+  /**
+   * The grace after a late beat is so many times its lateness. A cold JVM's first collection under
+   * load can take several times as long as any pause of its start.
+   */
+  private static final int FACTOR = 8;
 
   /** The grace shrinks by the time that passes, divided by this. */
   private static final int FADING = 128;
@@ -28,12 +31,12 @@ final class Grace {
   }
 
   /**
-   * Takes the time between two beats. A beat is late after two fifths of a lease. A gap that no
+   * Takes the time between two beats. A beat is late after one and a half usual gaps. A gap that no
    * grace would have covered is an outage, and does not count.
    */
-  void onGap(long gapNanos, long nowNanos) {
-    long wanted =
-        Math.min(FACTOR * (gapNanos - leaseNanos / 5 * 2), MAX_SILENCE_NANOS - leaseNanos);
+  void onGap(long gapNanos, long usualGapNanos, long nowNanos) {
+    long lateNanos = gapNanos - usualGapNanos / 2 * 3;
+    long wanted = Math.min(FACTOR * lateNanos, MAX_SILENCE_NANOS - leaseNanos);
     if (gapNanos <= MAX_SILENCE_NANOS && wanted > nanosAt(nowNanos)) {
       grantedNanos = wanted;
       grantedAtNanos = nowNanos;

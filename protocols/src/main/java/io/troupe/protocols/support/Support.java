@@ -15,6 +15,9 @@ public final class Support {
   /** Answers to older beats than so many come too late to matter. */
   private static final int REMEMBERED = 16;
 
+  /** So many beats come in the time for which support lasts, unless the caller knows better. */
+  private static final int USUAL_BEATS = 6;
+
   private final long durationNanos;
   private final long[] sentNanos = new long[REMEMBERED];
   private final Grace grace;
@@ -51,20 +54,21 @@ public final class Support {
 
   /** Takes the other node's beat. One that is older than another which came before is ignored. */
   public void onBeat(Beat beat, long nowNanos) {
-    onBeat(beat, durationNanos, nowNanos);
+    onBeat(beat, durationNanos, durationNanos / USUAL_BEATS, nowNanos);
   }
 
   /**
    * Takes the beat of a node that may keep its support for less than the duration.
    *
    * @param keptNanos the longest support that the other node keeps, also if it is restarted
+   * @param usualGapNanos the longest time between two beats that are punctual
    */
-  public synchronized void onBeat(Beat beat, long keptNanos, long nowNanos) {
+  public synchronized void onBeat(Beat beat, long keptNanos, long usualGapNanos, long nowNanos) {
     if (beat.count() <= heard || beat.heard() > count) {
       return;
     }
     if (heard > 0) {
-      grace.onGap(nowNanos - (givenUntil - durationNanos), nowNanos);
+      grace.onGap(nowNanos - (givenUntil - durationNanos), usualGapNanos, nowNanos);
     }
     heard = beat.count();
     if (nowNanos >= givenUntil) {

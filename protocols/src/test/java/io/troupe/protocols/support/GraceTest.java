@@ -37,8 +37,9 @@ class GraceTest {
   @ParameterizedTest(name = "lease {0}, a gap of {1}, then punctual for {2}: suspected after {3}")
   @CsvSource({
     "600, 100, 0, 600",
-    "600, 240, 0, 600",
-    "600, 300, 0, 900",
+    "600, 150, 0, 600",
+    "600, 200, 0, 1000",
+    "600, 270, 0, 1500",
     "600, 800, 0, 1500",
     "600, 800, 64000, 1000",
     "600, 800, 120000, 600",
@@ -60,6 +61,17 @@ class GraceTest {
 
     assertThat(silence).isCloseTo(expected, within(20L));
     assertThat(here.given(nowNanos + lease * MS)).as("the support ends on time").isZero();
+  }
+
+  @Test
+  void beats_that_are_left_out_by_plan_are_not_late() {
+    meet(600);
+    nowNanos += 220 * MS;
+    there.onBeat(here.beat(nowNanos), nowNanos);
+    here.onBeat(there.beat(nowNanos), 600 * MS, 200 * MS, nowNanos);
+
+    assertThat(isReachableAfter(590)).isTrue();
+    assertThat(isReachableAfter(610)).isFalse();
   }
 
   @Test

@@ -22,6 +22,7 @@ final class BeatPace {
   private final boolean hasSpareBeats;
   private long usedNanos;
   private long sentNanos;
+  private volatile boolean maySpare;
 
   BeatPace(SupportTiming timing, long nowNanos) {
     this.beatNanos = timing.beat().toNanos();
@@ -39,14 +40,19 @@ final class BeatPace {
     if (wasUsed) {
       usedNanos = nowNanos;
     }
+    maySpare = hasSpareBeats && peers > FEW_PEERS;
     boolean isSpare =
-        hasSpareBeats
-            && peers > FEW_PEERS
+        maySpare
             && nowNanos - usedNanos >= UNUSED_NANOS
             && nowNanos - sentNanos < beatNanos + beatNanos / 2;
     if (!isSpare) {
       sentNanos = nowNanos;
     }
     return !isSpare;
+  }
+
+  /** Returns the longest time between the peer's beats, if it sees the same cluster. Any thread. */
+  long usualGapNanos() {
+    return maySpare ? 2 * beatNanos : beatNanos;
   }
 }

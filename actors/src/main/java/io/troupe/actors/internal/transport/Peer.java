@@ -157,7 +157,7 @@ final class Peer {
   /** Takes a heartbeat. */
   void onBeat(Beat beat, long nowNanos) {
     heardNanos = nowNanos;
-    support.onBeat(beat, timing.lease().toNanos(), nowNanos);
+    support.onBeat(beat, timing.lease().toNanos(), pace.usualGapNanos(), nowNanos);
     if (beat.heard() > answeredBeat && beat.heard() <= sentBeat) {
       answeredBeat = beat.heard();
       if (unanswered > 0 && beat.heard() > doubtedBeat) {
