@@ -82,7 +82,7 @@ class SupportTest {
     look.accept(200 + DURATION);
     assertThat(told).isNotEmpty().containsOnly("reachable");
 
-    for (long now = 300; now <= 200 + 5 * DURATION; now += 100) {
+    for (long now = 300; now <= 200 + 10 * DURATION; now += 100) { // beyond the grace
       look.accept(now + DURATION);
     }
     assertThat(told).last().isEqualTo("unreachable");
