@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.node.plugins.journal;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.base.pekko.FailedRecovery;
+import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.apache.pekko.Done;
 import org.apache.pekko.persistence.PersistentRepr;
 
@@ -32,6 +34,12 @@ record EventReplay(
     Consumer<PersistentRepr> consumer,
     BooleanSupplier isAbandoned,
     Supplier<CompletionStage<?>> room) {
+  /**
+   * An actor that got each event at once would fall asleep before the next. But with a slow
+   * serializer, a whole page could take longer than the actor waits for an event.
+   */
+  private static final int DECODED_TOGETHER = 16;
+
   private static final CompletionStage<Done> DONE =
       CompletableFuture.completedStage(Done.getInstance());
 
@@ -144,12 +152,17 @@ record EventReplay(
         plugins.executor());
   }
 
-  /** Decodes all events first: an actor that got each at once would fall asleep before the next. */
   private void passOn(Page page, long max) {
+    page.getItemsList().stream()
+        .limit(max)
+        .gather(Gatherers.windowFixed(DECODED_TOGETHER))
+        .forEach(this::passOn);
+  }
+
+  private void passOn(List<Item> items) {
     List<PersistentRepr> decoded = new ArrayList<>();
     try {
-      page.getItemsList().stream()
-          .limit(max)
+      items.stream()
           .takeWhile(_ -> !isAbandoned.getAsBoolean())
           .forEach(item ->
               markingFailure(

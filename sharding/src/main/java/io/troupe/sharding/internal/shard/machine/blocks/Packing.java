@@ -47,7 +47,6 @@ public final class Packing {
     Set<String> types = new LinkedHashSet<>();
     Set<String> tags = new LinkedHashSet<>();
     for (PackedEvent event : events) {
-
       types.add(EntityTypes.of(event.persistenceId()));
       event.forEachTag(tags::add);
     }
