@@ -4,6 +4,7 @@ import io.troupe.sharding.internal.base.json.HiddenFields;
 import io.troupe.sharding.internal.base.json.JsonForms;
 import io.troupe.sharding.internal.base.json.JsonText;
 import io.troupe.sharding.internal.base.json.LinkedJackson;
+import io.troupe.sharding.internal.base.json.TextFields;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -22,6 +23,14 @@ public final class ObjectJson {
   /** Returns whether an object's {@code toString} may hide something that its JSON would show. */
   public static boolean hidesFields(Object value) {
     return HiddenFields.areIn(value);
+  }
+
+  /**
+   * Takes an object's {@code toString} apart into JSON, which has no value that the text lacks.
+   * Empty if the text has no parts, or the JSON would be longer.
+   */
+  public static Optional<String> ofText(Object value, int maxCharacters) {
+    return TextFields.of(value, String.valueOf(value), maxCharacters);
   }
 
   /** Shows objects whose classes have no {@code toString}. Thread-safe. */

@@ -190,6 +190,7 @@ class HostRulesTest {
             "Requester",
             "StateComparison",
             "StateText",
+            "TextFields",
             "Tls");
   }
 
