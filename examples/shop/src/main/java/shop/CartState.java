@@ -71,6 +71,13 @@ public record CartState(
     return lines.values().stream().mapToLong(line -> line.quantity() * line.cents()).sum();
   }
 
+  /** In the dashboard, the role read sees only what this text has. So it has the total too. */
+  @Override
+  public String toString() {
+    return "CartState[id=%s, customer=%s, created=%s, lines=%s, checkouts=%s, progress=%s, cents=%s]"
+        .formatted(id, customer, created, lines, checkouts, progress, cents());
+  }
+
   CartState after(Cart.Event event) {
     return switch (event) {
       case Cart.Created e ->

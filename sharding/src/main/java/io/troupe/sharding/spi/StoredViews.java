@@ -5,8 +5,10 @@ import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.entity.views.Cursors;
+import io.troupe.sharding.internal.entity.views.IdSearch;
 import io.troupe.sharding.internal.entity.views.KeySearch;
 import io.troupe.sharding.internal.entity.views.PageRequest;
+import io.troupe.sharding.internal.entity.views.Spellings;
 import io.troupe.sharding.internal.entity.views.ViewReads;
 import io.troupe.sharding.internal.entity.views.ViewState;
 import io.troupe.sharding.internal.node.ShardAccess;
@@ -21,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -89,6 +92,14 @@ public final class StoredViews {
       to = List.copyOf(to);
     }
   }
+
+  /**
+   * The result of a search.
+   *
+   * @param beginnings the typed text, as the ids or keys spell it
+   * @param isComplete false if a limit has ended the search for spellings or for preferred entities
+   */
+  public record Found<T>(List<T> items, List<String> beginnings, boolean isComplete) {}
 
   private static final int MAX_LEFT_OUT_IDS = 20;
 
@@ -221,12 +232,30 @@ public final class StoredViews {
   }
 
   /**
-   * Returns up to {@code limit} rows whose keys begin with a text, as in a {@link TypedRange}. Rows
-   * whose first part is the whole text come first, in descending order. The stage fails with an
-   * {@link IllegalArgumentException} if the view's keys are of another kind than the text.
+   * Returns up to {@code limit} rows whose keys begin with a text, as in a {@link TypedRange}, but
+   * whatever their case and spaces. Rows whose first part is the whole text come first, in
+   * descending order.
+   *
+   * @param first persistence ids whose rows come before all others
+   * @throws IllegalArgumentException if the text has only spaces
    */
-  public CompletionStage<List<Row>> find(Summary view, String text, int limit) {
-    return keysOf(view).find(text, limit).thenApply(all -> all.stream().map(this::row).toList());
+  public CompletionStage<Found<Row>> find(Summary view, String text, int limit, Set<String> first) {
+    return keysOf(view)
+        .find(new Spellings(text), limit, first)
+        .thenApply(it ->
+            new Found<>(
+                it.items().stream().map(this::row).toList(), it.beginnings(), it.isComplete()));
+  }
+
+  /**
+   * Does the same for the ids of a type, or without a type for whole persistence ids. The result
+   * has persistence ids.
+   */
+  public CompletionStage<Found<String>> findIds(
+      Optional<String> type, String text, int limit, Set<String> first) {
+    return new IdSearch(reads, type)
+        .find(new Spellings(text), limit, first)
+        .thenApply(it -> new Found<>(it.items(), it.beginnings(), it.isComplete()));
   }
 
   /**

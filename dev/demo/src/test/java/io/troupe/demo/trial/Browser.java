@@ -3,6 +3,7 @@ package io.troupe.demo.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.troupe.management.TroupeManagement;
 import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
@@ -15,6 +16,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** A headless Chromium, driven by WebDriver over HTTP. */
 final class Browser implements AutoCloseable {
@@ -75,6 +77,28 @@ final class Browser implements AutoCloseable {
 
   void open(URI page) {
     post("/url", Map.of("url", page.toString()));
+  }
+
+  static URI dashboardOf(ActorSystem<?> system) {
+    int port = Waiting.get(TroupeManagement.get(system).address()).orElseThrow().getPort();
+    return URI.create("http://127.0.0.1:" + port + "/troupe/");
+  }
+
+  void reload() {
+    post("/refresh", Map.of());
+  }
+
+  /** Runs some steps in another tab, closes that tab, and returns to the present one. */
+  void inNewTab(Runnable steps) {
+    URI window = URI.create(session + "/window");
+    String first = Program.json(Program.send("GET", window, "")).get("value").asText();
+    post(window, Map.of("handle", post("/window/new", Map.of("type", "tab")).get("handle")));
+    try {
+      steps.run();
+    } finally {
+      Program.send("DELETE", window, "");
+      post(window, Map.of("handle", first));
+    }
   }
 
   /** Presses the browser's button. */

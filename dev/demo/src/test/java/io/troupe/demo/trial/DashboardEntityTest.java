@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.typesafe.config.ConfigFactory;
-import io.troupe.management.TroupeManagement;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
@@ -563,7 +562,7 @@ class DashboardEntityTest {
     browser.enter("#types [href$=Adder]");
     browser.await("#ids a", "^a100.*a149\nNext page$");
     browser.enter("#ids .pager a");
-    browser.await("#ids a", "^a150.*First page$");
+    browser.await("#ids a", "^a150.*Previous page$");
     assertThat(browser.text("#ids tbody tr:last-child")).contains("1,000,000 events", "UTC");
     browser.checkLayouts("ids");
     browser.type("#entity-id", "z/");
@@ -692,8 +691,6 @@ class DashboardEntityTest {
         .<String>ask(replyTo -> replyTo, Program.TIMEOUT)
         .toCompletableFuture()
         .join();
-    int port =
-        TroupeManagement.get(system).address().toCompletableFuture().join().orElseThrow().getPort();
-    return URI.create("http://127.0.0.1:" + port + "/troupe/");
+    return Browser.dashboardOf(system);
   }
 }

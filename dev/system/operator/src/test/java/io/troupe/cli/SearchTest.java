@@ -179,6 +179,16 @@ class SearchTest {
   }
 
   @Test
+  void a_search_forgives_case_and_spaces_and_names_the_stored_spelling() {
+    assertThat(entities(" order | O2 ")).containsExactly("o2");
+    assertThat(matches("by-name", "AN NA ")).containsExactly("o2", "o1", "o3");
+    assertThat(inView("by-name", "ANNA").get("beginnings")).hasToString("[\"anna\"]");
+    assertThat(matches("by-number", " 7 ")).containsExactly("o3");
+    assertThat(matches("by-time", "2030-01-31t12 utc")).containsExactly("o2");
+    assertThat(read("search", "prefix", " ").get("detail").asText()).contains("only spaces");
+  }
+
+  @Test
   void a_search_says_when_there_is_more() {
     IntStream.rangeClosed(10, 30).forEach(id -> node.add("many" + id, "many"));
 
@@ -228,7 +238,9 @@ class SearchTest {
 
     assertThat(refusal.get("status").asInt()).isEqualTo(400);
     assertThat(refusal.get("detail").asText()).contains("2030-02-30", "part 2", "is a time");
-    assertThat(inView("by-number", "anna").get("problem").asText()).contains("a whole number");
+    assertThat(read("views/rows", "view", "by-number", "key-begins", "anna").get("detail").asText())
+        .contains("a whole number");
+    assertThat(inView("by-number", "anna").get("problem").isNull()).isTrue();
     assertThat(inView("by-number", "99").get("problem").isNull()).isTrue();
     assertThat(node.run("views", "by-number", "--prefix", "7").done())
         .contains("no rows", "is a whole number", "[42]");

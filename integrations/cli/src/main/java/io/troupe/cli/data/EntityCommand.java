@@ -12,6 +12,7 @@ import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -112,8 +113,10 @@ public final class EntityCommand implements Callable<Integer> {
   private void print(JsonNode entity) {
     try (Printer out = new Printer(spec)) {
       if (isJson) {
-        for (JsonNode payload : entity.findParents("json")) {
-          ((ObjectNode) payload).putRawValue("json", new RawValue(payload.path("json").asText()));
+        for (String form : List.of("json", "fields")) {
+          for (JsonNode payload : entity.findParents(form)) {
+            ((ObjectNode) payload).putRawValue(form, new RawValue(payload.path(form).asText()));
+          }
         }
         out.json(entity);
       } else {

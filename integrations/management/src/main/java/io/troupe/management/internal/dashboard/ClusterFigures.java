@@ -1,6 +1,7 @@
 package io.troupe.management.internal.dashboard;
 
 import io.troupe.management.internal.dashboard.ClusterView.Node;
+import io.troupe.management.internal.dashboard.ClusterView.Shard;
 import io.troupe.management.internal.dashboard.DashboardReport.Deliveries;
 import io.troupe.management.internal.dashboard.DashboardReport.Failures;
 import io.troupe.management.internal.dashboard.DashboardReport.Latencies;
@@ -24,6 +25,9 @@ final class ClusterFigures {
   /** An older report does not count. One repetition may be lost. */
   static final Duration FRESH = Duration.ofSeconds(13);
 
+  /** A shard's new leader has reported the shard's figures by then. */
+  private static final Duration SETTLING = Duration.ofSeconds(3);
+
   private static final int MAX_NODES = 1_000;
   private static final int MAX_JOBS = 8;
 
@@ -31,12 +35,15 @@ final class ClusterFigures {
    * One second of the charts. Times are in milliseconds, and null if nothing was timed.
    *
    * @param time since 1970
+   * @param complete whether the leader of each shard is counted. If not, the figures of shards,
+   *     such as events, deliveries and workers, may be higher, and a zero says nothing
    * @param events per second, as the messages and the answered asks
    * @param failed the asks that were reported since the point before
-   * @param lag entries, by node
+   * @param lag entries, by node; a node is missing if its lag is not known
    */
   record Point(
       long time,
+      boolean complete,
       double events,
       double messages,
       double asks,
@@ -72,6 +79,7 @@ final class ClusterFigures {
   private final Map<String, Heard> newest = new TreeMap<>();
   private final RecentFailures failures = new RecentFailures();
   private Failures sinceLastPoint = Failures.NONE;
+  private @Nullable Long incompleteNanos;
 
   /** Takes a report. The failures in a node's first report are of no known second. */
   synchronized void add(String node, DashboardReport report, long nanos) {
@@ -100,7 +108,8 @@ final class ClusterFigures {
    *
    * @param typeNames are listed even if no node uses them
    */
-  synchronized Now next(List<Node> nodes, Set<String> typeNames, long timeMillis, long nanos) {
+  synchronized Now next(
+      List<Node> nodes, List<Shard> shards, Set<String> typeNames, long timeMillis, long nanos) {
     newest.values().removeIf(it -> nanos - it.nanos() > RecentFailures.KEPT.toNanos());
     Map<String, DashboardReport> counted = fresh(nanos);
     nodes.stream().filter(node -> !node.reachable()).forEach(node -> counted.remove(node.name()));
@@ -110,7 +119,11 @@ final class ClusterFigures {
     typeNames.forEach(name -> types.put(name, TypeFigures.unused(name)));
     reports.forEach(
         it -> it.types().forEach(type -> types.merge(type.name(), type, TypeFigures::plus)));
-    Point point = point(nodes, reports, types.values(), timeMillis);
+    if (shards.isEmpty() || !shards.stream().allMatch(it -> isCounted(it, counted.keySet()))) {
+      incompleteNanos = nanos;
+    }
+    boolean isComplete = incompleteNanos == null || nanos - incompleteNanos >= SETTLING.toNanos();
+    Point point = point(nodes, reports, types.values(), isComplete, timeMillis);
     sinceLastPoint = Failures.NONE;
     // Only the other nodes know the failures from before this node's start.
     Failures reported =
@@ -125,10 +138,15 @@ final class ClusterFigures {
         jobs());
   }
 
+  private static boolean isCounted(Shard shard, Set<String> counted) {
+    return shard.served() && shard.leader() != null && counted.contains(shard.leader());
+  }
+
   private Point point(
       List<Node> nodes,
       Collection<DashboardReport> reports,
       Collection<TypeFigures> types,
+      boolean isComplete,
       long timeMillis) {
     Latencies times =
         reports.stream().map(DashboardReport::latencies).reduce(Latencies.NONE, Latencies::plus);
@@ -141,8 +159,10 @@ final class ClusterFigures {
             .forEach((node, entries) -> lag.computeIfPresent(node, (same, sum) -> sum + entries));
       }
     }
+    lag.values().removeIf(entries -> entries == 0 && !isComplete);
     return new Point(
         timeMillis,
+        isComplete,
         types.stream().mapToDouble(TypeFigures::events).sum(),
         types.stream().mapToDouble(TypeFigures::messages).sum(),
         reports.stream().mapToDouble(it -> it.asks().answered()).sum(),

@@ -134,7 +134,8 @@ public final class Dashboard {
     }
     exchange.send(
         sample, ownFigures.next(sample, StoreMetrics.get(system).jobs(), gone, nanos), nanos);
-    ClusterFigures.Now now = figures.next(cluster.nodes(), ownFigures.typeNames(), time, nanos);
+    ClusterFigures.Now now =
+        figures.next(cluster.nodes(), cluster.shards(), ownFigures.typeNames(), time, nanos);
     NodeFigures.Own own = ownFigures.own();
     problems =
         new Problems(now.failed().timedOut(), now.failed().refused(), now.projections().failing());

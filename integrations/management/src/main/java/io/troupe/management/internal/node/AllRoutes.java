@@ -62,7 +62,7 @@ final class AllRoutes {
     new EntityReportRoutes(system, store, reads, reports).addTo(router);
     new DeliveryRoutes(system, store, reads).addTo(router);
     new ProjectionRoutes(system, store).addTo(router);
-    new ViewRoutes(system, store, reads).addTo(router);
+    new ViewRoutes(system, store, reads, reports).addTo(router);
     new SearchRoutes(system, store, reads, reports).addTo(router);
     AuditRoute.addTo(router, system, store, reads);
     NodeMeters.start(

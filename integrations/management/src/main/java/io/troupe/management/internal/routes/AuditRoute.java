@@ -29,6 +29,7 @@ public final class AuditRoute {
           }
           return reads.run(
               "The key of the audit trail",
+              DataReads.NO_SHARD,
               () -> CompletableFuture.completedStage(hashes),
               all -> Json.ok(AuditTrail.digests(system, all)));
         });

@@ -85,6 +85,7 @@ public final class DeliveryRoutes {
     store.placed();
     return reads.run(
         "The shards",
+        DataReads.NO_SHARD,
         () -> checked(() -> read(filter, from, limit, isAll)),
         it ->
             Json.ok(

@@ -112,6 +112,7 @@ public final class EntityReportRoutes {
     store.placed();
     return reads.run(
         "The nodes",
+        DataReads.NO_SHARD,
         () -> askAll(node -> reports.failingOn(node, type, limit), Failing::led),
         answers -> Json.ok(failing(answers, limit)));
   }
@@ -136,6 +137,7 @@ public final class EntityReportRoutes {
     store.placed();
     return reads.run(
         "The nodes",
+        DataReads.NO_SHARD,
         () -> askAll(node -> reports.busyOn(node, seconds, limit), Busy::led),
         answers -> top(answers, limit));
   }

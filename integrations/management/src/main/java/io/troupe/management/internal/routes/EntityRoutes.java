@@ -110,10 +110,10 @@ public final class EntityRoutes {
     return read(
         call,
         reader -> Stages.all(Stream.of(recovered.after(id, event), recovered.before(id, event))),
-        both ->
-            Json.ok(
-                new RecoveredView(
-                    event, payloads.state(both.get(0)), payloads.state(both.get(1)))));
+        both -> {
+          List<PayloadView> views = payloads.comparable(both);
+          return Json.ok(new RecoveredView(event, views.getFirst(), views.getLast()));
+        });
   }
 
   private CompletionStage<HttpResponse> mends(Call call) {
@@ -230,7 +230,11 @@ public final class EntityRoutes {
   private <T> CompletionStage<HttpResponse> read(
       Call call, Function<EntityReader, CompletionStage<T>> read, Function<T, HttpResponse> view) {
     EntityReader reader = reader(call);
-    return reads.run("Shard " + reader.shard(), () -> read.apply(reader), view);
+    return reads.run(
+        "Shard " + reader.shard(),
+        shard -> shard == reader.shard(),
+        () -> read.apply(reader),
+        view);
   }
 
   private EntityReader reader(Call call) {

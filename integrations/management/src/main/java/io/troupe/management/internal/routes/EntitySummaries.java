@@ -39,7 +39,12 @@ final class EntitySummaries {
       @Nullable String lastChange,
       @Nullable String failure,
       @Nullable FailingDelivery failingDelivery,
-      boolean complete) {}
+      boolean complete) {
+
+    boolean fails() {
+      return failure != null || failingDelivery != null;
+    }
+  }
 
   record FailingDelivery(
       @Nullable String receiver,
@@ -115,15 +120,18 @@ final class EntitySummaries {
     return new History(0, state.map(Stored::number).orElse(null), state.map(Stored::timestamp));
   }
 
+  /** Asks each node once. The result is empty if the node has not answered. */
+  CompletionStage<Optional<Failing>> failingOn(NodeId node) {
+    return failing.computeIfAbsent(node, _ -> reports.failingOn(node, "", MAX_FAILING_OF_NODE));
+  }
+
   /** An entity runs on its shard's leader, so only that node can know of a failed recovery. */
   private CompletionStage<Look<FailingEntity>> recovery(EntityReader reader, String id) {
     return reader
         .leader()
         .<CompletionStage<NodeId>>map(CompletableFuture::completedStage)
         .orElseGet(reader::findLeader)
-        .thenCompose(leader ->
-            failing.computeIfAbsent(
-                leader, node -> reports.failingOn(node, "", MAX_FAILING_OF_NODE)))
+        .thenCompose(this::failingOn)
         .thenApply(answer ->
             new Look<>(
                 answer.stream()

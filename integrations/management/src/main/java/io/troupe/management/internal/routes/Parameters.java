@@ -19,6 +19,15 @@ final class Parameters {
 
   private Parameters() {}
 
+  /** Returns false if the parameter is missing. */
+  static boolean flag(Call call, String name) {
+    String value = call.parameter(name).orElse("false");
+    if (!List.of("true", "false").contains(value)) {
+      throw Problem.badRequest(name + " is invalid: give true or false.").raised();
+    }
+    return value.equals("true");
+  }
+
   static String required(Call call, String name) {
     return call.parameter(name)
         .filter(value -> !value.isEmpty())

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem why there is no text
  * @param json in a text, so that no reader rounds its numbers
  * @param jsonProblem why the JSON is left out
+ * @param fields the text, taken apart into JSON
  */
 record PayloadView(
     int serializerId,
@@ -25,7 +26,8 @@ record PayloadView(
     boolean truncated,
     @Nullable String problem,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String json,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String jsonProblem) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String jsonProblem,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String fields) {
   static final int MAX_CHARACTERS = 16 << 10;
 
   private static final ObjectJson.Fields FIELDS =
@@ -52,16 +54,22 @@ record PayloadView(
         text != null && text.length() > MAX_CHARACTERS,
         problem,
         null,
+        null,
         null);
   }
 
   static PayloadView missing(String why) {
-    return new PayloadView(0, "", 0, null, null, false, why, null, null);
+    return new PayloadView(0, "", 0, null, null, false, why, null, null, null);
   }
 
   PayloadView withJson(@Nullable String json, @Nullable String jsonProblem) {
     return new PayloadView(
-        serializerId, manifest, bytes, type, text, truncated, problem, json, jsonProblem);
+        serializerId, manifest, bytes, type, text, truncated, problem, json, jsonProblem, fields);
+  }
+
+  PayloadView withFields(@Nullable String fields) {
+    return new PayloadView(
+        serializerId, manifest, bytes, type, text, truncated, problem, json, jsonProblem, fields);
   }
 
   static boolean lacksToString(Object value) throws NoSuchMethodException {

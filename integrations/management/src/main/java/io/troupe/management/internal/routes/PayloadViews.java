@@ -1,7 +1,6 @@
 package io.troupe.management.internal.routes;
 
 import io.troupe.management.spi.Call;
-import io.troupe.management.spi.Problem;
 import io.troupe.sharding.spi.EntityReader.Stored;
 import io.troupe.sharding.spi.ObjectJson;
 import io.troupe.sharding.spi.RecoveredStates;
@@ -9,6 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows users' values to one caller. Unless the caller may export, the JSON of a value has no more
@@ -22,11 +23,7 @@ record PayloadViews(ObjectJson objects, boolean wantsJson, boolean mayExport) {
   private static final int MAX_PROBLEM = 200;
 
   static PayloadViews of(ObjectJson objects, Call call) {
-    String json = call.parameter("json").orElse("false");
-    if (!List.of("true", "false").contains(json)) {
-      throw Problem.badRequest("json is invalid: give true or false.").raised();
-    }
-    return new PayloadViews(objects, json.equals("true"), call.mayExport());
+    return new PayloadViews(objects, Parameters.flag(call, "json"), call.mayExport());
   }
 
   PayloadView item(Stored it) {
@@ -43,8 +40,20 @@ record PayloadViews(ObjectJson objects, boolean wantsJson, boolean mayExport) {
       return PayloadView.missing(state.problem().get());
     }
     return value == null
-        ? new PayloadView(0, "", 0, null, "null", false, null, wantsJson ? "null" : null, null)
+        ? new PayloadView(
+            0, "", 0, null, "null", false, null, wantsJson ? "null" : null, null, null)
         : view(0, "", 0, () -> value, MAX_STATE);
+  }
+
+  /** Shows states so that all have one form: if one has only its fields, the others get theirs. */
+  List<PayloadView> comparable(List<RecoveredStates.State> states) {
+    List<PayloadView> views = states.stream().map(this::state).toList();
+    if (views.stream().allMatch(it -> it.fields() == null)) {
+      return views;
+    }
+    return IntStream.range(0, views.size())
+        .mapToObj(at -> withFields(views.get(at), states.get(at).value(), MAX_STATE))
+        .toList();
   }
 
   private PayloadView view(
@@ -61,7 +70,17 @@ record PayloadViews(ObjectJson objects, boolean wantsJson, boolean mayExport) {
               return value;
             });
     Object value = read.get();
-    return wantsJson && value != null ? withJson(view, value, maxJson) : view;
+    if (!wantsJson || value == null) {
+      return view;
+    }
+    PayloadView shown = withJson(view, value, maxJson);
+    return shown.json() == null ? withFields(shown, value, maxJson) : shown;
+  }
+
+  private static PayloadView withFields(PayloadView view, @Nullable Object value, int maxJson) {
+    return value == null || view.text() == null || view.fields() != null
+        ? view
+        : view.withFields(ObjectJson.ofText(value, maxJson).orElse(null));
   }
 
   private PayloadView withJson(PayloadView view, Object value, int maxJson) {

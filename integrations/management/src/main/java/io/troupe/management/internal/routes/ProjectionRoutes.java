@@ -72,6 +72,7 @@ public final class ProjectionRoutes {
   private CompletionStage<HttpResponse> list(Call call) {
     return reads.run(
         "The shards",
+        DataReads.ALL_SHARDS,
         open()::statusOfAll,
         all ->
             Json.ok(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -44,22 +45,47 @@ public final class SearchRoutes {
 
   record Match(RowView row, Summary entity) {}
 
-  record ViewMatches(String name, List<Match> matches, boolean more, @Nullable String problem) {}
+  record ViewMatches(
+      String name,
+      List<Match> matches,
+      boolean more,
+      List<String> beginnings,
+      @Nullable String problem) {}
 
   record Found(
       List<Summary> entities,
       boolean more,
       List<String> types,
       List<ViewMatches> views,
-      List<Integer> silentShards) {}
+      List<Integer> silentShards,
+      boolean complete) {}
 
   /** Has one id more than is shown, if there are more. So have {@link Rows}. */
-  private record Ids(List<String> types, List<String> ids) {}
+  private record Ids(List<String> types, List<String> ids, boolean isComplete) {}
 
-  private record Rows(String view, List<StoredViews.Row> rows, @Nullable String problem) {}
+  private record Rows(
+      String view, StoredViews.Found<StoredViews.Row> found, @Nullable String problem) {
+    static Rows notSearched(String view, String why) {
+      return new Rows(view, new StoredViews.Found<>(List.of(), List.of(), true), why);
+    }
+  }
 
   private record Results(
-      Ids ids, List<Rows> views, List<Summary> summaries, List<Integer> silentShards) {}
+      Ids ids, List<Rows> views, FailingIds failing, List<Integer> silentShards) {
+    Stream<String> shownIds() {
+      Stream<StoredViews.Row> rows = views.stream().flatMap(it -> shown(it.found().items()));
+      return Stream.concat(shown(ids.ids()), rows.map(StoredViews.Row::persistenceId)).distinct();
+    }
+
+    /** A failure that was missed matters only if some matches are not shown. */
+    boolean isComplete() {
+      boolean showsAll =
+          !hasMore(ids.ids()) && views.stream().noneMatch(it -> hasMore(it.found().items()));
+      return ids.isComplete()
+          && views.stream().allMatch(it -> it.found().isComplete())
+          && (showsAll || failing.isComplete());
+    }
+  }
 
   public SearchRoutes(ActorSystem<?> system, Store store, DataReads reads, EntityReports reports) {
     this.system = system;
@@ -70,11 +96,12 @@ public final class SearchRoutes {
 
   public void addTo(Router router) {
     // Takes `?prefix=P`. Answers `{entities[], more, types[], views[{name, matches[{row, entity}],
-    // more, problem}], silentShards[]}`: up to 20 [entities](#summaries) whose persistence ids, or
-    // whose ids in one
-    // of the `types`, begin with the prefix; and up to 20 rows of each view whose keys do.
-    // `problem` says why a view was not searched. The `silentShards` have not answered within 5 s,
-    // and their matches are missing.
+    // more, beginnings[], problem}], silentShards[], complete}`: up to 20 [entities](#summaries)
+    // whose persistence ids, or whose ids in one of the `types`, begin with the prefix; and up to
+    // 20 rows of each view whose keys do. Case and spaces do not count, and failing entities come
+    // first. `beginnings` has the prefix as the keys spell it. `problem` says why a view was not
+    // searched. The `silentShards` have not answered within 5 s, and their matches are missing.
+    // `complete` is false if a limit may have kept a spelling or a failing entity out.
     router.get("/troupe/search", Access.DATA, this::search);
     // Takes `?type=T&prefix=P&limit=50&after=C`, as `/troupe/entities` does. Answers `{entities[],
     // next}` with up to 100 [summaries](#summaries).
@@ -99,22 +126,39 @@ public final class SearchRoutes {
   private CompletionStage<HttpResponse> search(Call call) {
     PayloadViews payloads = reads.payloadsFor(call);
     String text = Parameters.required(call, "prefix");
+
     store.placed();
-    return reads.runOnViews(
+    EntitySummaries summaries = new EntitySummaries(system, reports);
+    return reads.run(
         "The store",
-        all ->
-            all.ofAnsweringShards(SHARD_PATIENCE)
-                .thenCompose(views -> views.list().thenCompose(kept -> search(views, kept, text))),
-        results -> Json.ok(found(results, payloads)));
+        DataReads.NO_SHARD,
+        () ->
+            reads
+                .onViews(all -> search(all, text, summaries))
+                .thenCompose(results ->
+                    summaries
+                        .of(results.shownIds().toList())
+                        .thenApply(all -> Map.entry(results, all))),
+        it -> Json.ok(found(it.getKey(), it.getValue(), payloads)));
+  }
+
+  private CompletionStage<Results> search(StoredViews all, String text, EntitySummaries summaries) {
+    CompletionStage<FailingIds> failing = FailingIds.read(system, summaries);
+    return all.ofAnsweringShards(SHARD_PATIENCE)
+        .thenCompose(views ->
+            views
+                .list()
+                .thenCompose(kept -> failing.thenCompose(it -> search(views, kept, text, it))));
   }
 
   private CompletionStage<Results> search(
-      StoredViews views, List<StoredViews.Summary> kept, String text) {
-    CompletionStage<List<Rows>> rows =
-        FewAtOnce.map(kept, view -> rowsOf(views, view, kept.indexOf(view), text));
+      StoredViews views, List<StoredViews.Summary> kept, String text, FailingIds failing) {
+    Set<String> first = failing.persistenceIds();
     return types(views, kept)
-        .thenCompose(types -> idsOf(views, types, text))
-        .thenCompose(ids -> rows.thenCompose(all -> withSummaries(ids, all, views.silentShards())));
+        .thenCompose(types -> idsOf(views, types, text, first))
+        .thenCombine(
+            FewAtOnce.map(kept, view -> rowsOf(views, view, kept.indexOf(view), text, first)),
+            (ids, rows) -> new Results(ids, rows, failing, views.silentShards()));
   }
 
   /** The shards may miss a type among very many ids without one, so other sources add theirs. */
@@ -133,72 +177,73 @@ public final class SearchRoutes {
                 .toList());
   }
 
-  private static CompletionStage<Ids> idsOf(StoredViews views, List<String> types, String text) {
-    Comparator<String> wholeMatchesFirst =
-        Comparator.comparing(
-            id -> !id.equals(text) && !id.substring(id.indexOf('|') + 1).equals(text));
+  private static CompletionStage<Ids> idsOf(
+      StoredViews views, List<String> types, String text, Set<String> first) {
+    Comparator<String> order =
+        Comparator.comparing((String id) -> !first.contains(id))
+            .thenComparing(
+                id -> !isWhole(id, text) && !isWhole(id.substring(id.indexOf('|') + 1), text));
     return FewAtOnce.map(
-            Stream.concat(
-                    types.stream().map(it -> query(Optional.of(it), text)),
-                    Stream.of(query(Optional.empty(), text)))
+            Stream.concat(types.stream().map(Optional::of), Stream.of(Optional.<String>empty()))
                 .toList(),
-            query -> query.read(views).thenApply(query::persistenceIdsIn))
+            type -> views.findIds(type, text, MAX_MATCHES + 1, first))
         .thenApply(all ->
             new Ids(
                 types,
-                all.stream().flatMap(List::stream).distinct().sorted(wholeMatchesFirst).toList()));
+                all.stream().flatMap(it -> it.items().stream()).distinct().sorted(order).toList(),
+                all.stream().allMatch(StoredViews.Found::isComplete)));
   }
 
-  private static EntityQuery query(Optional<String> type, String prefix) {
-    return new EntityQuery(type, prefix, MAX_MATCHES + 1, Optional.empty());
+  private static boolean isWhole(String id, String text) {
+    return id.replace(" ", "").equalsIgnoreCase(text.strip().replace(" ", ""));
   }
 
   /** A view that cannot be searched spoils no other result. */
   private static CompletionStage<Rows> rowsOf(
-      StoredViews views, StoredViews.Summary view, int index, String text) {
+      StoredViews views, StoredViews.Summary view, int index, String text, Set<String> first) {
     if (!view.isReady() || index >= MAX_VIEWS) {
       String why =
           view.isReady() ? "a search reads only " + MAX_VIEWS + " views" : "it is being built";
-      return CompletableFuture.completedStage(new Rows(view.name(), List.of(), why));
+      return CompletableFuture.completedStage(Rows.notSearched(view.name(), why));
     }
     return views
-        .find(view, text, MAX_MATCHES + 1)
-        .thenApply(rows -> new Rows(view.name(), rows, null))
+        .find(view, text, MAX_MATCHES + 1, first)
+        .thenApply(found -> new Rows(view.name(), found, null))
         .exceptionally(failure ->
-            new Rows(view.name(), List.of(), String.valueOf(Stages.causeOf(failure).getMessage())));
-  }
-
-  private CompletionStage<Results> withSummaries(
-      Ids ids, List<Rows> views, List<Integer> silentShards) {
-    Stream<String> ofRows =
-        views.stream().flatMap(it -> shown(it.rows())).map(StoredViews.Row::persistenceId);
-    return new EntitySummaries(system, reports)
-        .of(Stream.concat(shown(ids.ids()), ofRows).distinct().toList())
-        .thenApply(summaries -> new Results(ids, views, summaries, silentShards));
+            Rows.notSearched(view.name(), String.valueOf(Stages.causeOf(failure).getMessage())));
   }
 
   private static <T> Stream<T> shown(List<T> matches) {
     return matches.stream().limit(MAX_MATCHES);
   }
 
-  private static Found found(Results results, PayloadViews payloads) {
+  private static boolean hasMore(List<?> matches) {
+    return matches.size() > MAX_MATCHES;
+  }
+
+  /** A summary may show a failure that {@link FailingIds} has missed, so this sorts once more. */
+  private static Found found(Results results, List<Summary> summaries, PayloadViews payloads) {
     Map<String, Summary> byId =
-        results.summaries().stream().collect(Collectors.toMap(Summary::persistenceId, it -> it));
+        summaries.stream().collect(Collectors.toMap(Summary::persistenceId, it -> it));
     Function<String, Summary> summaryOf = id -> Objects.requireNonNull(byId.get(id));
+    Comparator<Summary> failingFirst = Comparator.comparing(it -> !it.fails());
     return new Found(
-        shown(results.ids().ids()).map(summaryOf).toList(),
-        results.ids().ids().size() > MAX_MATCHES,
+        shown(results.ids().ids()).map(summaryOf).sorted(failingFirst).toList(),
+        hasMore(results.ids().ids()),
         results.ids().types(),
         results.views().stream()
             .map(it ->
                 new ViewMatches(
                     it.view(),
-                    RowView.of(shown(it.rows()).toList(), payloads).stream()
+                    RowView.of(shown(it.found().items()).toList(), payloads).stream()
                         .map(row -> new Match(row, summaryOf.apply(row.persistenceId())))
+                        .sorted(Comparator.comparing(Match::entity, failingFirst))
                         .toList(),
-                    it.rows().size() > MAX_MATCHES,
+                    hasMore(it.found().items()),
+                    it.found().beginnings(),
                     it.problem()))
             .toList(),
-        results.silentShards());
+        results.silentShards(),
+        results.isComplete());
   }
 }

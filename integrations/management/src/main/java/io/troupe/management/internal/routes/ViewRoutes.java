@@ -35,6 +35,7 @@ public final class ViewRoutes {
   private final ActorSystem<?> system;
   private final Store store;
   private final DataReads reads;
+  private final EntityReports reports;
 
   record Summary(
       String name,
@@ -58,9 +59,11 @@ public final class ViewRoutes {
   record Rows(
       List<RowView> rows,
       @Nullable String next,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String hint) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String hint,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<EntitySummaries.Summary> entities) {}
 
-  private record Read(StoredViews.RowPage page, @Nullable String hint) {}
+  private record Read(
+      StoredViews.RowPage page, @Nullable String hint, List<EntitySummaries.Summary> entities) {}
 
   record Ids(List<String> ids, @Nullable String next) {}
 
@@ -68,10 +71,11 @@ public final class ViewRoutes {
 
   record MendedEntities(List<MendedEntity> entities, @Nullable String next) {}
 
-  public ViewRoutes(ActorSystem<?> system, Store store, DataReads reads) {
+  public ViewRoutes(ActorSystem<?> system, Store store, DataReads reads, EntityReports reports) {
     this.system = system;
     this.store = store;
     this.reads = reads;
+    this.reports = reports;
   }
 
   public void addTo(Router router) {
@@ -81,6 +85,8 @@ public final class ViewRoutes {
     // Takes `?view=V&prefix=P&order=ascending&limit=20&after=C`. Answers `{rows[{key[],
     // persistenceId, payload}], next}`, at most 250 rows; 503 while the view is being built.
     // `key-begins`, `key-from` and `key-to` choose a [range of keys](#ranges-of-keys).
+    // `summaries=true` adds `entities[]`, with the [summary](#summaries) of each entity of the
+    // page.
     router.get("/troupe/views/rows", Access.DATA, this::rows);
     // Takes `{view, type, id}`. Answers `{view, persistenceId}`, once the view no longer waits for
     // that entity; 409 if it did not wait for it.
@@ -150,6 +156,7 @@ public final class ViewRoutes {
     if (!List.of("ascending", "descending").contains(order)) {
       throw Problem.badRequest("order is invalid: give ascending or descending.").raised();
     }
+    boolean wantsSummaries = Parameters.flag(call, "summaries");
     ViewKey prefix = Parameters.key(call, "prefix");
     StoredViews.TypedRange range =
         new StoredViews.TypedRange(
@@ -163,13 +170,22 @@ public final class ViewRoutes {
                 .rows(
                     view, prefix, range, order.equals("descending"), limit, call.parameter("after"))
                 .thenCompose(
-                    page -> withHint(views, view, prefix, page.orElseThrow(NO_VIEW::raised))),
+                    page -> withHint(views, view, prefix, page.orElseThrow(NO_VIEW::raised)))
+                .thenCompose(it ->
+                    wantsSummaries ? withSummaries(it) : CompletableFuture.completedStage(it)),
         it ->
             Json.ok(
                 new Rows(
                     RowView.of(it.page().rows(), payloads),
                     it.page().next().orElse(null),
-                    it.hint())));
+                    it.hint(),
+                    it.entities())));
+  }
+
+  private CompletionStage<Read> withSummaries(Read read) {
+    return new EntitySummaries(system, reports)
+        .of(read.page().rows().stream().map(StoredViews.Row::persistenceId).distinct().toList())
+        .thenApply(all -> new Read(read.page(), read.hint(), all));
   }
 
   private static List<String> textsOf(ViewKey key) {
@@ -180,7 +196,7 @@ public final class ViewRoutes {
   private static CompletionStage<Read> withHint(
       StoredViews views, String view, ViewKey prefix, StoredViews.RowPage page) {
     if (!page.rows().isEmpty() || prefix.parts().isEmpty()) {
-      return CompletableFuture.completedStage(new Read(page, null));
+      return CompletableFuture.completedStage(new Read(page, null, List.of()));
     }
     return views
         .checkKinds(view, prefix)
@@ -189,7 +205,8 @@ public final class ViewRoutes {
                 page,
                 failure != null && Stages.causeOf(failure) instanceof IllegalArgumentException wrong
                     ? wrong.getMessage()
-                    : null));
+                    : null,
+                List.of()));
   }
 
   private CompletionStage<HttpResponse> entities(Call call) {

@@ -11,13 +11,16 @@ const GAP_MILLIS = 4000;
 
 const line = (label, color, value) => ({label, color, value});
 
+/** While the leader of some shard is not counted, a zero says nothing, and the line has a gap. */
+const ofShards = name => point => point.complete || point[name] > 0 ? point[name] : null;
+
 const CHARTS = [
   {id: 'asks', title: 'Asks per second', format: count, axis: short, least: 10, lines: () => [
     line('answered', 'first', point => point.asks), line('failed', 'failure', point => point.failed.timedOut + point.failed.refused)]},
   {id: 'answer', title: 'Time to answer', format: millis, axis: millis, least: 1, lines: () => [
     line('median', 'first', point => point.ask50), line('99 %', 'second', point => point.ask99)]},
   {id: 'rate', title: 'Per second', format: count, axis: short, least: 10, lines: () => [
-    line('events', 'first', point => point.events), line('messages', 'second', point => point.messages)]},
+    line('events', 'first', ofShards('events')), line('messages', 'second', ofShards('messages'))]},
   {id: 'persist', title: 'Time to persist', format: millis, axis: millis, least: 1, lines: () => [
     line('median', 'first', point => point.persist50), line('99 %', 'second', point => point.persist99)]},
   {id: 'sync', title: 'Time to sync the disk', format: millis, axis: millis, least: 1, lines: () => [
@@ -29,6 +32,7 @@ const CHARTS = [
 
 let points = [];
 let pointedShare = null;
+let nodes = 0;
 
 for (const chart of CHARTS) {
   chart.values = el('p', 'values');
@@ -88,13 +92,14 @@ function draw() {
     chart.when.textContent = pointedShare === null ? `${Math.round(span / 60_000)} min` : clock(shown.time);
 
     const named = chart.isRanked ? lines.filter(it => it.value(shown) !== null).sort((a, b) => b.value(shown) - a.value(shown)).slice(0, 2) : lines;
-    chart.values.replaceChildren(named.length === 0 ? el('span', 'note', 'There is no other node.') : '', ...named.map(({label, color, value}) => el('span', color,
+    chart.values.replaceChildren(named.length === 0 ? el('span', 'note', nodes === 1 ? 'There is no other node.' : 'not known') : '', ...named.map(({label, color, value}) => el('span', color,
       el('strong', '', value(shown) === null ? '–' : chart.format(value(shown))),
       el('span', 'note', el('i', 'dot'), label))));
   }
 }
 
-export function showCharts(all) {
+export function showCharts(all, nodeCount) {
   points = all;
+  nodes = nodeCount;
   draw();
 }

@@ -1,8 +1,9 @@
 // Shows the nodes, what has changed, the entity types, and the counts of sends, timers and calls.
 
-import {age, byId, bytes, clock, colorOf, count, dayAndClock, el, setChildren} from './dom.js';
+import {age, byId, bytes, clock, colorOf, dayAndClock, el, setChildren, words} from './dom.js';
 import {link} from './pages.js';
 import {pointAt} from './ring.js';
+import {sum, whyIncomplete} from './shards.js';
 import {userText} from './values.js';
 
 const rows = new Map();
@@ -66,7 +67,7 @@ export function showChanges(changes) {
     : [el('li', 'note', 'Nothing has changed since this node started.')]));
 }
 
-function cell(label, value, isBad, text = count(value)) {
+function cell(label, value, isBad, text) {
   const element = el('td', value === 0 ? 'zero' : isBad ? 'bad' : '', text);
   element.dataset.label = label; // a phone has no room for the table's head
   return element;
@@ -81,7 +82,10 @@ function nameOf(type) {
   return Object.assign(el('th', '', kind || type === '(other)' ? name : link('entities', {type}, name), ...(kind ? [' ', el('span', 'tag', kind)] : [])), {title: type});
 }
 
-export function showTypes(now, own) {
+/** Messages wait and fail on any node, so these sums also lack a part if a node that runs sends no figures. */
+export function showTypes(now, own, nodes) {
+  const isComplete = now.point.complete && nodes.every(node => !node.reachable || now.counted.includes(node.name));
+  const figure = (label, value, isBad) => cell(label, value, isBad, sum(value, isComplete));
   const types = now.types.filter(type => type.name !== '(other)' || Object.values(type).some(value => value > 0));
   const table = byId('types');
   // A type keeps its row, so that its link keeps the focus.
@@ -91,9 +95,9 @@ export function showTypes(now, own) {
   types.forEach((type, index) => {
     table.rows[index].querySelectorAll('td').forEach(old => old.remove());
     table.rows[index].append(
-      cell('Active', type.entities), cell('Messages/s', type.messages), cell('Events/s', type.events),
-      cell('Held', type.held, true), cell('Dropped', type.dropped, true), cell('Refused', type.refused, true),
-      cell('Timed out', type.timedOut, true));
+      figure('Active', type.entities), figure('Messages/s', type.messages), figure('Events/s', type.events),
+      figure('Held', type.held, true), figure('Dropped', type.dropped, true), figure('Refused', type.refused, true),
+      figure('Timed out', type.timedOut, true));
   });
   byId('disk').textContent = own.dataBytes === null ? '' : `this node has ${bytes(own.dataBytes)} on disk, and ${bytes(own.freeBytes)} free`;
 
@@ -105,16 +109,19 @@ export function showTypes(now, own) {
   }
 }
 
-export function showDeliveries(now) {
-  const figure = (label, text, isBad) => el('span', '', el('strong', isBad ? 'bad' : '', text), el('span', 'note', label));
+export function showDeliveries({deliveries: now, point: {complete}}) {
+  const figure = (label, value, isBad, format) => el('span', '',
+    el('strong', isBad ? 'bad' : complete ? '' : 'warn unknown', sum(value, complete, format)), el('span', 'note', label));
   byId('deliveries').replaceChildren(
-    figure('sends waiting', count(now.sends)), figure('timers waiting', count(now.timers)),
-    figure('failing', count(now.failing), now.failing > 0), figure('oldest due', age(now.oldestDueMillis)));
-  byId('failing-count').hidden = now.failing === 0;
-  byId('failing-count').textContent = `${count(now.failing)} failing`;
+    figure('sends waiting', now.sends), figure('timers waiting', now.timers),
+    figure('failing', now.failing, now.failing > 0), figure('oldest due', now.oldestDueMillis, false, age));
+  setChildren(byId('uncounted'), ...(complete ? [] : [el('p', 'gap', ...words(whyIncomplete()))]));
+  byId('failing-count').hidden = now.failing === 0 && complete;
+  byId('failing-count').className = `tag ${now.failing > 0 ? 'bad' : 'warn'}`;
+  byId('failing-count').textContent = now.failing > 0 ? `${sum(now.failing, complete)} failing` : sum(0, complete);
   const calls = now.calls ?? [];
   byId('call-kinds').hidden = calls.length === 0;
   byId('calls').replaceChildren(...calls.map(({kind, waiting, failing, paused}) => el('tr', '',
-    el('th', '', kind), cell('Waiting', waiting), cell('Failing', failing, true),
+    el('th', '', kind), cell('Waiting', waiting, false, sum(waiting, complete)), cell('Failing', failing, true, sum(failing, complete)),
     cell('State', paused, paused, paused ? 'paused' : 'running'))));
 }

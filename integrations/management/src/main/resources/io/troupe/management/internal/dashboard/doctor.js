@@ -1,6 +1,6 @@
 // Shows what `troupe doctor` finds. The card is hidden on a developer's cluster, and while all is well.
 
-import {byId, el, setChildren, words} from './dom.js';
+import {byId, el, plural, setChildren, setText, words} from './dom.js';
 import {link} from './pages.js';
 import {ask} from './requests.js';
 
@@ -19,6 +19,7 @@ function show(diagnosis) {
   if (shown === JSON.stringify(diagnosis)) return;
   shown = JSON.stringify(diagnosis);
   byId('doctor').hidden = diagnosis.ok;
+  setText(byId('doctor-count'), `${plural(diagnosis.findings.length + diagnosis.unchecked.length, 'finding')} of troupe doctor`);
   setChildren(byId('doctor-findings'),
     ...diagnosis.findings.map(it => item(it)),
     ...diagnosis.unchecked.map(it => item(it, 'could not look')));

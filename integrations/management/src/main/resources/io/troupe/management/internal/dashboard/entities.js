@@ -8,12 +8,12 @@ import {userText} from './values.js';
 
 const PAGE_IDS = 50;
 
-async function list({type, prefix = '', after}) {
+async function list({type, prefix = '', after, trail}) {
   const {entities, next} = await ask('entities/summaries', {...present({type, after}), prefix, limit: PAGE_IDS});
   return [
     entities.length > 0 ? summaryTable(entities, type)
       : el('p', 'note', 'Nothing is stored under ', userText(type ? `${type}|${prefix}` : prefix), '…'),
-    pager('entities', {type, prefix, after, all: !type && !prefix ? true : null}, next)];
+    pager('entities', {type, prefix, after, trail, all: !type && !prefix ? true : null}, next)];
 }
 
 onPage('entities', query => {

@@ -1,14 +1,14 @@
 // The page of one entity: its place, its timeline, and its state now or after a chosen event.
 
 import {byId, count, el, plural} from './dom.js';
-import {addressOf, fill, go, link, onPage, present} from './pages.js';
-import {ask} from './requests.js';
+import {addressOf, fill, go, isShown, link, onPage, present, refill} from './pages.js';
+import {ask, may} from './requests.js';
 import {timeline} from './timeline.js';
 import {changedValue, classOf, userText, value} from './values.js';
 
 let which = {};
 let query = {};
-/** The address of the timeline that is shown. The choice of one of its events keeps it, with the focus. */
+/** The address of the timeline that is shown. The choice of one of its events reads it again, but keeps it in sight. */
 let listed = null;
 
 const title = (text, payload, ...more) => el('h2', '', el('span', '', text, ' ', classOf(payload)), ...more);
@@ -44,16 +44,23 @@ const events = () => [...byId('timeline').querySelectorAll('.event')];
 
 const markChosen = () => events().forEach(it => { it.ariaCurrent = it.dataset.event === query.event ? 'true' : null; });
 
+/** Keeps the focus on its event, if the timeline has changed meanwhile. */
+async function readTimeline(put) {
+  const [entity, wanted] = [which, query];
+  const focused = document.activeElement.closest('.event')?.dataset.event;
+  const place = ask('entity', entity);
+  put(byId('place'), place.then(it => heading(entity, it)));
+  await put(byId('timeline'), place.then(it => timeline(entity, wanted, it)));
+  markChosen();
+  if (document.activeElement === byId('timeline')) events().find(it => it.dataset.event === focused)?.querySelector('a').focus({preventScroll: true});
+}
+
 function show(wanted) {
   query = wanted;
   const entity = which = present({type: query.type, id: query.id, 'persistence-id': query['persistence-id']});
   const address = addressOf('entity', {...entity, to: query.to});
-  if (address !== listed || !events().some(it => it.dataset.event === query.event)) {
-    listed = address;
-    const place = ask('entity', entity);
-    fill(byId('place'), place.then(it => heading(entity, it)));
-    fill(byId('timeline'), place.then(it => timeline(entity, wanted, it))).then(markChosen);
-  }
+  readTimeline(address === listed && events().some(it => it.dataset.event === query.event) ? refill : fill);
+  listed = address;
   markChosen();
   fill(byId('state'), query.event ? stateAfter(entity, query) : presentState(entity)).then(() => {
     // On a phone, the state stands above the timeline.
@@ -62,6 +69,11 @@ function show(wanted) {
 }
 
 onPage('entity', show);
+document.addEventListener('visibilitychange', () => {
+  if (document.hidden || !isShown('entity') || !may('read')) return;
+  readTimeline(refill);
+  if (!query.event) refill(byId('state'), presentState(which));
+});
 byId('refresh-entity').addEventListener('click', () => {
   listed = null;
   show(query);

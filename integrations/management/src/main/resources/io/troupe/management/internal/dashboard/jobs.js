@@ -10,8 +10,8 @@ function row({node, summary: job}, counted) {
     el('span', `state ${state === 'running' ? 'busy' : state === 'done' ? 'note' : 'bad'}`, state + progress));
 }
 
-export function showJobs(now, {backupAgeSeconds}) {
-  setText(byId('backup'), backupAgeSeconds === null ? 'none' : `${age(1000 * backupAgeSeconds)} ago`);
+export function showJobs(now, {backupAgeSeconds}, cluster) {
+  setText(byId('backup'), backupAgeSeconds !== null ? `${age(1000 * backupAgeSeconds)} ago` : cluster.shards.length > 0 ? 'none' : 'not known');
   setChildren(byId('jobs'), ...(now.jobs.length > 0
     ? now.jobs.map(job => row(job, now.counted))
     : [el('li', 'note', 'No job has run since the nodes started.')]));

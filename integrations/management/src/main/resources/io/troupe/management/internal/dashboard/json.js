@@ -1,4 +1,4 @@
-// Reads and compares the JSON of users' objects. JSON.parse would round a long, and reorder numeric keys.
+// Reads the JSON of users' objects. JSON.parse would round a long, and reorder numeric keys.
 // A value is the text of its token, or {isList, fields} with a Map of further values.
 
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s{}[\]:,"]+/g;
@@ -47,23 +47,4 @@ export function brief(value, room) {
   }
   const name = namedClass(value);
   return value.isList ? `[${text}]` : name === undefined ? `{${text}}` : text === '' ? name : `${name} {${text}}`;
-}
-
-/** Returns two long texts from shortly before their first difference, so that their brief forms differ too. */
-export function fromDifference(before, after, room) {
-  if (typeof before !== 'string' || typeof after !== 'string') return [before, after];
-  let at = 0;
-  while (at < before.length && before[at] === after[at]) at++;
-  return at < room / 2 ? [before, after] : [before, after].map(it => `"…${it.slice(at - room / 4)}`);
-}
-
-/** Yields each {path, before, after} that differs. A side is undefined if it lacks the field. */
-export function* changes(before, after, path = []) {
-  if (isLeaf(before) || isLeaf(after) || before.isList !== after.isList || namedClass(before) !== namedClass(after)) {
-    if (before !== after) yield {path, before, after};
-    return;
-  }
-  for (const key of new Set([...after.fields.keys(), ...before.fields.keys()])) {
-    yield* changes(before.fields.get(key), after.fields.get(key), [...path, key]);
-  }
 }

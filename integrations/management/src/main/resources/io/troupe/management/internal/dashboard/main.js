@@ -2,7 +2,7 @@
 
 import {showCharts} from './charts.js';
 import {showChanges, showDeliveries, showGone, showNodes, showTypes} from './cluster.js';
-import './deliveries.js';
+import {showPauses} from './deliveries.js';
 import {refreshDoctor} from './doctor.js';
 import {byId, clock, colorOf, plural, setText} from './dom.js';
 import './entities.js';
@@ -17,6 +17,7 @@ import {refreshRole} from './requests.js';
 import './reports.js';
 import {showRing} from './ring.js';
 import './search.js';
+import {noteShards} from './shards.js';
 import {follow} from './stream.js';
 import './views.js';
 
@@ -33,6 +34,7 @@ const merged = (kept, news) => [...kept.filter(it => news.length === 0 || it.tim
 
 function showCluster() {
   cluster.nodes.forEach(node => colorOf(node.name));
+  noteShards(cluster.shards);
   showRing(cluster);
   showNodes(cluster);
 }
@@ -56,12 +58,13 @@ function onMessage(message, isFirst) {
   showHealth(cluster, message);
   refreshDoctor();
   showGone(message.gone);
-  showJobs(message.now, message.own);
+  showJobs(message.now, message.own, cluster);
   refreshMigration();
-  showCharts(points);
-  showTypes(message.now, message.own);
-  showDeliveries(message.now.deliveries);
-  if (cluster?.notReady.length === 0) refreshProjections(message.now.projections);
+  showCharts(points, cluster.nodes.length);
+  showTypes(message.now, message.own, cluster.nodes);
+  showDeliveries(message.now);
+  showPauses(message.now.deliveries.calls);
+  refreshProjections(message.now, cluster.notReady.length === 0);
 }
 
 function onLost(reason) {

@@ -12,6 +12,9 @@ let isOver = false;
 
 const value = (text, note, className = '') => el('span', '', el('strong', className, text), el('span', 'note', note));
 
+const firstOf = (all, line) => [...all.slice(0, MAX_IDS).map(line),
+  ...(all.length > MAX_IDS ? [el('p', 'note', ...words(`And ${count(all.length - MAX_IDS)} more: see \`troupe migrate status\`.`))] : [])];
+
 function differences({verification, refusedCount}) {
   const found = refusedCount + (verification ? verification.different + verification.failed + verification.behind : 0);
   const note = verification || found > 0 ? 'differences' : 'not verified';
@@ -22,7 +25,7 @@ function show(now) {
   isOver = LAST_PHASES.includes(now.phase);
   byId('migration').hidden = isOver;
   const {progress} = now;
-  const ids = Object.entries({...now.verification?.findings, ...now.refused}).slice(0, MAX_IDS);
+  const ids = Object.entries({...now.verification?.findings, ...now.refused});
   setChildren(byId('migration-state'),
     el('p', 'values',
       value(now.phase.replace('-', ' '), 'phase'),
@@ -30,8 +33,8 @@ function show(now) {
       differences(now)),
     ...(progress ? [el('p', 'busy', progress.step, progress.total > 0 ? `: ${count(progress.done)} of ${count(progress.total)}` : '')] : []),
     ...(now.problem ? [el('p', 'bad', now.problem)] : []),
-    ...ids.map(([id, why]) => el('p', 'bad', el('code', '', id), `: ${why}`)),
-    ...now.obstacles.slice(0, MAX_IDS).map(why => el('p', 'bad', 'Holds the cutover up: ', ...words(why))),
+    ...firstOf(ids, ([id, why]) => el('p', 'bad', el('code', '', id), `: ${why}`)),
+    ...firstOf(now.obstacles, why => el('p', 'bad', 'Holds the cutover up: ', ...words(why))),
     el('p', 'note', 'Next: ', ...words(now.next)));
 }
 

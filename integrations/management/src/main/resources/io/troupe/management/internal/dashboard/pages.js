@@ -3,8 +3,12 @@
 import {byId, el} from './dom.js';
 import {failed, may, onRole} from './requests.js';
 
+/** An address keeps the cursors of so many earlier pages of its list. */
+const MAX_TRAIL = 10;
+
 const pages = new Map();
 const lastFills = new WeakMap();
+const lastTexts = new WeakMap();
 let shown = null;
 
 /** Leaves out the parameters without a value. */
@@ -26,24 +30,44 @@ export function go(page, query) {
 }
 
 /** Shows the elements of a promise, unless a later one was given for the same place. The focus stays in that place. */
-export async function fill(place, answer) {
-  if (place.contains(document.activeElement)) Object.assign(place, {tabIndex: -1}).focus();
+export function fill(place, answer) {
+  clear(place);
+  place.append(el('p', 'note', 'Asking …'));
+  return refill(place, answer);
+}
+
+/** Does the same, but keeps what the place shows until the answer comes, and for good if its text is the same. */
+export async function refill(place, answer) {
   lastFills.set(place, answer);
   place.classList.add('filled');
-  place.replaceChildren(el('p', 'note', 'Asking …'));
   const children = await answer.catch(failure => [failed(failure)]);
-  if (lastFills.get(place) === answer) place.replaceChildren(...children);
+  const text = children.map(it => it.textContent).join('');
+  if (lastFills.get(place) !== answer || lastTexts.get(place) === text) return;
+  clear(place);
+  lastTexts.set(place, text);
+  place.append(...children);
 }
 
 export function clear(place) {
+  if (place.contains(document.activeElement)) Object.assign(place, {tabIndex: -1}).focus({preventScroll: true});
   lastFills.delete(place);
+  lastTexts.delete(place);
   place.replaceChildren();
 }
 
-/** Returns the links below a page of a list, whose cursor is the parameter "after". */
-export const pager = (page, query, next) => el('p', 'pager',
-  query.after ? link(page, {...query, after: null}, 'First page') : '',
-  next ? link(page, {...query, after: next}, 'Next page') : '');
+/**
+ * Returns the links below a page of a list, whose cursor is the parameter "after". A cursor leads only forward,
+ * so the parameter "trail" has the cursors of the pages before, with a dot for the first page.
+ */
+export function pager(page, query, next) {
+  const trail = query.trail?.split(' ') ?? [];
+  const to = (text, rel, after, cursors) => Object.assign(link(page, {...query, after, trail: cursors.slice(-MAX_TRAIL).join(' ')}, text), {rel});
+  const isSecond = trail.at(-1) === '.';
+  return el('p', 'pager',
+    query.after && !isSecond ? to('First page', '', null, []) : '',
+    trail.length > 0 ? to('Previous page', 'prev', isSecond ? null : trail.at(-1), trail.slice(0, -1)) : '',
+    next ? to('Next page', 'next', next, [...trail, query.after ?? '.']) : '');
+}
 
 function showPage() {
   const [, path, query] = /^#?\/?([^?]*)\??(.*)$/s.exec(location.hash);

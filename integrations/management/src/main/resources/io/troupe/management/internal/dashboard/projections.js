@@ -3,6 +3,8 @@
 import {age, byId, count, el, millis, plural, setText} from './dom.js';
 import {isShown} from './pages.js';
 import {ask, failed, may, onRole} from './requests.js';
+import {sum} from './shards.js';
+import {reasonOf} from './values.js';
 
 const INTERVAL_MILLIS = 3000;
 
@@ -10,7 +12,7 @@ const outcome = byId('projection-outcome');
 /** The rows are kept, so that a button does not lose the focus. */
 const rows = new Map();
 let lastLook = 0;
-let counted = {all: 0, failing: 0};
+let counted = {all: 0, failing: 0, complete: false};
 let isOld = false;
 
 async function change(action, {name, key}) {
@@ -37,9 +39,9 @@ function newRow(worker) {
 
 function fill({cells, toggle}, {key, state, failure, node, offset, lag, next}) {
   const where = next ? `, before number ${next.sequenceNr} of ${next.persistenceId} (offset ${next.offset})` : '';
-  [key, failure === null ? state : `${state}: ${failure}${where}`, node ?? '–', offset ?? '–',
-    lag === null ? '?' : count(lag.waiting) + (lag.more ? '+' : ''),
-    lag === null ? '?' : lag.millis < 10_000 ? millis(lag.millis) : age(lag.millis),
+  [key, failure === null ? state : `${state}: ${reasonOf(failure)}${where}`, node ?? '–', offset ?? '–',
+    lag === null ? 'not known' : count(lag.waiting) + (lag.more ? '+' : ''),
+    lag === null ? 'not known' : lag.millis < 10_000 ? millis(lag.millis) : age(lag.millis),
   ].forEach((text, index) => setText(cells[index], text));
   cells[1].className = state === 'failing' ? 'bad' : '';
   setText(toggle, state === 'paused' ? 'Resume' : 'Pause');
@@ -69,10 +71,11 @@ async function look() {
 
 /** Without the token, the page knows only the number of workers. */
 function showCard() {
+  const {all, failing, complete} = counted;
   byId('worker-table').hidden = rows.size === 0;
   byId('list-workers').hidden = rows.size > 0;
-  setText(byId('projections-note'), rows.size === 0 ? `${plural(counted.all, 'worker')}, ${count(counted.failing)} failing`
-    : isOld ? 'as last read: not all shards answer now' : 'of the whole store');
+  setText(byId('projections-note'), rows.size === 0 ? `${sum(all, complete, n => plural(n, 'worker'))}${complete || failing > 0 ? `, ${sum(failing, complete)} failing` : ''}`
+    : isOld || !complete ? 'as last read: not all shards answer now' : 'of the whole store');
 }
 
 byId('list-workers').addEventListener('click', async () => {
@@ -92,10 +95,10 @@ onRole(() => {
 });
 
 /** Reads the projections again if that is due. Call it whenever the node has shown that it runs. */
-export async function refreshProjections(workers) {
-  counted = workers;
+export async function refreshProjections({projections, point: {complete}}, isReady) {
+  counted = {...projections, complete};
   showCard();
-  if (!isShown('projections') || !may('watch')) return;
+  if (!isReady || !isShown('projections') || !may('watch')) return;
   if (isLooking || performance.now() < nextMillis) return;
   isLooking = true;
   await look();

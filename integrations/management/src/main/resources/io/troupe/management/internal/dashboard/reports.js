@@ -2,6 +2,7 @@
 
 import {byId, clock, count, el} from './dom.js';
 import {ask, failed, onRole} from './requests.js';
+import {sum} from './shards.js';
 import {entityLink, userText} from './values.js';
 
 const MAX_FAILING = 20;
@@ -19,7 +20,7 @@ async function listFailing() {
     el('pre', 'bad', it.cause));
   return [
     ...silence(silentNodes),
-    el('p', 'note', total === 0 ? 'No entity is known to fail' : `${full ? 'At least ' : ''}${count(total)} cannot recover`, `, as of ${clock(Date.now())}.`,
+    el('p', 'note', total === 0 ? 'No entity is known to fail' : `${full || silentNodes.length > 0 ? 'At least ' : ''}${count(total)} cannot recover`, `, as of ${clock(Date.now())}.`,
       ...(total > entities.length ? [' ', el('code', '', 'troupe entities --failing'), ' lists more.'] : [])),
     ...(entities.length > 0 ? [el('ol', 'records', ...entities.map(item))] : [])];
 }
@@ -35,7 +36,7 @@ async function listBusiest() {
   })));
   return [
     ...silence(silentNodes),
-    el('p', 'note', `${rate(perSecond)} messages a second, as of ${clock(Date.now())}.`,
+    el('p', 'note', `Messages a second: ${sum(perSecond, silentNodes.length === 0, rate)}, as of ${clock(Date.now())}.`,
       maxError > 0 ? ` The rate of an entity may be too low by ${rate(maxError)}.` : ''),
     ...(shards.length === 0 ? [] : [el('div', 'rankings',
       ranking('Entities', entities, named), ranking('Shards', shards, it => [el('strong', '', `Shard ${it.shard}`)]))])];

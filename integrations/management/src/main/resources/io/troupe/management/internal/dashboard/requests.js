@@ -1,6 +1,6 @@
 // Calls the node's routes, and knows what the token allows.
 
-import {byId, el, setText} from './dom.js';
+import {byId, el, setText, words} from './dom.js';
 
 const TIMEOUT_MILLIS = 15_000;
 const TYPING_MILLIS = 400;
@@ -8,6 +8,7 @@ const TYPING_MILLIS = 400;
 const RECHECK_MILLIS = 5000;
 const ROLES = ['watch', 'read', 'change'];
 const ALLOWED = {watch: 'may watch', read: 'may read data', change: 'may read data and change'};
+const TOKEN_KEY = 'troupe-token';
 
 let role = null;
 let isRoleKnown = false;
@@ -15,9 +16,18 @@ let lastCheck = 0;
 let checkedMillis = 0;
 let typing = null;
 /** Follows its field when the typing pauses, so that no part of a token is sent. */
-let token = '';
+let token = inTab(storage => storage.getItem(TOKEN_KEY)) ?? '';
 
 export class NeedsToken extends Error {}
+
+/** Uses the storage that ends with the tab. If the browser forbids that storage, a sign-in lasts until the next reload. */
+function inTab(use) {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return null;
+  }
+}
 
 /** Returns the answer of a route; null for 404 if that may be. A body is posted. */
 export async function ask(route, query, {mayLack, body} = {}) {
@@ -26,7 +36,9 @@ export async function ask(route, query, {mayLack, body} = {}) {
     headers: {...(token && {Authorization: `Bearer ${token}`}), ...(body && {'Content-Type': 'application/json'})},
     ...(body && {method: 'POST', body: JSON.stringify(body)}),
     signal: AbortSignal.timeout(TIMEOUT_MILLIS),
-  }).catch(() => { throw new Error('The node does not answer.'); });
+  }).catch(failure => {
+    throw new Error(failure.name === 'TimeoutError' ? `No answer has come within ${TIMEOUT_MILLIS / 1000} s. The page Cluster may say why.` : 'The node does not answer.');
+  });
   if ([401, 403].includes(response.status) && route !== 'role') checkRole();
   if (response.status === 401) throw new NeedsToken();
   if (response.status === 404 && mayLack) return null;
@@ -37,7 +49,7 @@ export async function ask(route, query, {mayLack, body} = {}) {
 
 /** Returns what the page shows of a failure. */
 export function failed(failure) {
-  return el('p', 'bad', failure instanceof NeedsToken ? 'The node does not accept this token.' : failure.message);
+  return el('p', 'bad', ...words(failure instanceof NeedsToken ? 'The node does not accept this token.' : failure.message));
 }
 
 /** Returns whether the caller has this role, or a higher one. The style sheet hides each element whose data-needs is higher. */
@@ -54,6 +66,7 @@ async function checkRole() {
   if (own !== lastCheck) return;
   const hasFailed = answer instanceof Error;
   isRoleKnown = !hasFailed || answer instanceof NeedsToken || answer.cause === 403;
+  if (isRoleKnown) inTab(storage => hasFailed || token === '' ? storage.removeItem(TOKEN_KEY) : storage.setItem(TOKEN_KEY, token));
   const before = role;
   role = answer.role ?? null;
   document.body.dataset.may = ROLES.filter(may).join(' ');
@@ -73,7 +86,9 @@ byId('token').addEventListener('input', () => {
   clearTimeout(typing);
   typing = setTimeout(() => {
     token = byId('token').value.trim();
+    inTab(storage => storage.removeItem(TOKEN_KEY));
     checkRole();
   }, TYPING_MILLIS);
 });
+byId('token').value = token;
 refreshRole();

@@ -3,7 +3,7 @@
 import {el, table} from './dom.js';
 import {brief, entriesOf, isLeaf, parse} from './json.js';
 import {statusOf} from './summaries.js';
-import {classOf, entityLink, entityOf, userText, value} from './values.js';
+import {classOf, entityLink, entityOf, treeOf, userText, value} from './values.js';
 
 const MAX_FIELDS = 12;
 const CELL_CHARACTERS = 60;
@@ -17,6 +17,12 @@ function fieldsOf(root) {
 const cell = (className, text) => el('td', className, Object.assign(userText(text), {title: text}));
 
 const valueCell = it => it === undefined ? el('td', '') : cell(isLeaf(it) && !it.startsWith('"') ? 'code literal' : 'code', brief(it, CELL_CHARACTERS));
+
+/** A phone has no room for the table's head. */
+function labeled(label, td) {
+  td.dataset.label = label;
+  return td;
+}
 
 function wholeCell({payload, root, fields}) {
   if (fields !== null) return el('td', '');
@@ -40,24 +46,25 @@ function lineOf(row, cells) {
   return line;
 }
 
-/** Returns the elements of a table. A row that has the summary of its "entity" shows that entity's status. */
+/** Returns the elements of a table. Each row has the summary of its "entity". */
 export function rowTable(name, given) {
   const rows = given.map(row => {
-    const root = row.payload.json ? parse(row.payload.json) : null;
+    const root = treeOf(row.payload) ? parse(treeOf(row.payload)) : null;
     return {...row, root, fields: fieldsOf(root)};
   });
   const parts = Math.max(...rows.map(row => row.key.length));
   const names = [...new Set(rows.flatMap(row => [...row.fields?.keys() ?? []]))];
-  // A field that only repeats the key or the entity's id comes last, so that the others fit on the screen.
+  // Plain values come first, and a field that only repeats the key or the entity's id comes last, as only a few fit on the screen.
   const repeats = field => rows.every(row => [...row.key, entityOf(row.persistenceId).id].some(it => it !== undefined && JSON.stringify(it) === row.fields?.get(field)));
-  names.sort((one, other) => repeats(one) - repeats(other));
+  const rank = field => repeats(field) ? 2 : Number(rows.some(row => !isLeaf(row.fields?.get(field))));
+  names.sort((one, other) => rank(one) - rank(other));
   const columns = [
-    ...(rows[0].entity ? [['Status', row => statusOf(row.entity)]] : []),
-    ...Array.from({length: parts}, (_, at) => [parts === 1 ? 'Key' : `Key ${at + 1}`, row => cell('part', row.key[at] ?? '')]),
+    ['Status', row => statusOf(row.entity)],
     ['Entity', row => el('td', 'owner', Object.assign(entityLink(row.persistenceId), {title: row.persistenceId}))],
+    ...Array.from({length: parts}, (_, at) => [parts === 1 ? 'Key' : `Key ${at + 1}`, row => cell('part', row.key[at] ?? '')]),
     ...(new Set(rows.map(row => row.payload.type)).size > 1 ? [['Class', row => el('td', '', classOf(row.payload))]] : []),
     ...(rows.some(row => row.fields === null) ? [['Value', wholeCell]] : []),
-    ...names.slice(0, MAX_FIELDS).map(field => [userText(field), row => valueCell(row.fields?.get(field))])];
+    ...names.slice(0, MAX_FIELDS).map(field => [userText(field), row => labeled(field, valueCell(row.fields?.get(field)))])];
   return [
     table(name, ['', ...columns.map(([head]) => head)], rows.map(row => lineOf(row, columns.map(([, of]) => of(row))))),
     names.length > MAX_FIELDS ? el('p', 'note', `These are ${MAX_FIELDS} of ${names.length} fields. Open a line for all of them.`) : ''];

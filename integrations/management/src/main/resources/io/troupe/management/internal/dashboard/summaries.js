@@ -2,14 +2,16 @@
 
 import {count, el, localTime, plural, table} from './dom.js';
 import {link} from './pages.js';
-import {entityLink, entityOf, userText} from './values.js';
+import {entityLink, entityOf, reasonOf, userText} from './values.js';
+
+export const fails = summary => summary.failure !== null || summary.failingDelivery !== null;
 
 /** Returns a cell that says whether an entity or one of its deliveries fails, and then leads to that entity. */
 export function statusOf({persistenceId, failure, failingDelivery: it, complete}) {
   const mark = (title, ...text) => Object.assign(link('entity', entityOf(persistenceId), ...text), {className: 'link tag bad', title});
   const marks = [
-    ...(failure === null ? [] : [mark(failure, 'cannot recover')]),
-    ...(it === null ? [] : [mark(`Failed ${plural(it.failures, 'time')}: ${it.lastFailure}`, it.call ? userText(it.call) : it.timer === null ? 'send' : 'timer', ' fails')])];
+    ...(failure === null ? [] : [mark(reasonOf(failure), 'cannot recover')]),
+    ...(it === null ? [] : [mark(`Failed ${plural(it.failures, 'time')}: ${reasonOf(it.lastFailure)}`, it.call ? userText(it.call) : it.timer === null ? 'send' : 'timer', ' fails')])];
   return marks.length > 0 ? el('td', 'status', ...marks)
     : complete ? el('td', 'status zero', 'no failure')
     : Object.assign(el('td', 'status warn', 'not known'), {title: 'Its node has not answered, or has too many failures or deliveries to look through.'});

@@ -4,6 +4,7 @@ import {delivery} from './deliveries.js';
 import {count, el, localTime} from './dom.js';
 import {link} from './pages.js';
 import {ask} from './requests.js';
+import {whySilent} from './shards.js';
 import {classOf, gap, record, userText, value} from './values.js';
 
 const PAGE_EVENTS = 20;
@@ -50,7 +51,7 @@ function endOf(query, last) {
 
 export async function timeline(which, query, place) {
   const last = place.lastSequenceNr;
-  if (last === null) return [gap('Its shard does not answer: see `troupe status`.')];
+  if (last === null) return [gap(whySilent([place.shard]))];
   const to = endOf(query, last);
   const from = Math.max(1, to - PAGE_EVENTS + 1);
   // One after the other, as a node runs only a few reads at a time for all its viewers.

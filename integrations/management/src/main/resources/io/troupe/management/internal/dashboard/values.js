@@ -1,7 +1,8 @@
 // Shows users' ids and values: as a tree, as a text, or as a marked gap.
 
+import {changes, fromDifference, sharedEnds} from './changes.js';
 import {count, el, plural, words} from './dom.js';
-import {brief, changes, entriesOf, fromDifference, isLeaf, namedClass, parse} from './json.js';
+import {brief, entriesOf, isLeaf, namedClass, parse} from './json.js';
 import {link} from './pages.js';
 
 const PAGE_FIELDS = 50;
@@ -24,10 +25,22 @@ export function entityOf(persistenceId) {
 
 export const entityLink = (persistenceId, text = persistenceId) => link('entity', entityOf(persistenceId), userText(text));
 
+/** The package, the class and the message of an exception, as its toString gives them. */
+const EXCEPTION = /(?<=^|: )((?:[a-z_]\w*\.)+)(?:[\w$]*\$)?([A-Z]\w*)(?:: (.*))?$/s;
+
+/** Returns a failure in words: its message, and then the class of its exception, unless that is Troupe's own. */
+export const reasonOf = failure => failure.split('; caused by ').map(text => text.replace(EXCEPTION, (all, home, name, message) =>
+  !message ? name : home === 'io.troupe.sharding.' ? message : `${message} (${name})`)).join('; caused by ');
+
+/** Returns the JSON of a payload, or else its text as JSON; undefined if it has neither. */
+export const treeOf = payload => payload.json ?? payload.fields;
+
+const shortName = name => name.replace(/^.*[.$](?=\D)/, '');
+
 /** Returns the short name of a value's class. */
 export function classOf({type, manifest}) {
   const name = type ?? manifest ?? '';
-  return Object.assign(userText(name.replace(/^.*[.$](?=\D)/, ''), 'class'), {title: name});
+  return Object.assign(userText(shortName(name), 'class'), {title: name});
 }
 
 function leaf(token) {
@@ -76,14 +89,18 @@ function fields(value, changed, room) {
   return list;
 }
 
+const lines = text => text.split('\n').map(visible).join('\n');
+
 /** Returns the elements of a payload. */
 export function value(payload, changed = []) {
-  if (payload.json) {
-    const root = parse(payload.json);
-    return [isLeaf(root) || entriesOf(root).length === 0 ? el('pre', '', leaf(brief(root, Infinity))) : fields(root, changed, {left: OPEN_FIELDS})];
+  if (treeOf(payload)) {
+    const root = parse(treeOf(payload));
+    return [
+      isLeaf(root) || entriesOf(root).length === 0 ? el('pre', '', leaf(brief(root, Infinity))) : fields(root, changed, {left: OPEN_FIELDS}),
+      payload.jsonProblem ? Object.assign(el('p', 'note facts-of', 'These are the fields of its toString. It may have more.'), {title: payload.jsonProblem}) : ''];
   }
-  return payload.text === null ? [gap(`Not shown: ${payload.problem}`)] : [
-    el('pre', '', payload.text.split('\n').map(visible).join('\n')),
+  return payload.text === null ? [gap(`Not shown: ${reasonOf(payload.problem)}`)] : [
+    el('pre', '', lines(payload.text)),
     payload.truncated ? gap('This is only the beginning of its text.') : '',
     payload.jsonProblem ? gap(`No tree: ${payload.jsonProblem}`) : ''];
 }
@@ -91,31 +108,55 @@ export function value(payload, changed = []) {
 /** The text of an array, or of an object without a toString, differs in each copy of a state. */
 const withoutHashes = text => text?.replace(/@[0-9a-f]{1,8}\b/g, '');
 
+/** Returns two texts, with marks around what differs, and only a little of what they share. */
+function markedTexts(before, after) {
+  const [head, tail] = sharedEnds(before, after);
+  const start = head > BRIEF ? `…${before.slice(head - BRIEF, head)}` : before.slice(0, head);
+  const end = before.slice(before.length - tail);
+  return [['del', before], ['ins', after]].map(([tag, text]) => el('pre', '',
+    lines(start), el(tag, '', lines(text.slice(head, text.length - tail))), lines(tail > BRIEF ? `${end.slice(0, BRIEF)}…` : end)));
+}
+
+function changeItem({path, before, after}) {
+  const side = (tag, it) => el(tag, '', userText(brief(it, BRIEF)));
+  const [from, to] = fromDifference(before, after, BRIEF);
+  return el('li', '', userText(path.join('.'), 'name'), ' ', ...(
+    after === undefined ? [el('span', 'note', 'removed'), ' ', side('del', from)]
+      : before === undefined ? [el('span', 'note', 'added'), ' ', side('ins', to)]
+      : [side('del', from), ' → ', side('ins', to)]));
+}
+
+/** The class of a list or a map tells users nothing. */
+const stateClass = ({type}, root) => (root && namedClass(root)) ?? (type === null || /^(java\.util|scala\.collection)\./.test(type) ? undefined : shortName(type));
+
 /** Returns the elements of a state, below what has changed since an earlier one. */
 export function changedValue(before, after) {
-  const section = (changed, ...summary) => [el('h3', '', 'What changed'), ...summary, el('h3', '', 'The state'), ...value(after, changed)];
-  if (!after.json && after.text === null) return value(after);
-  if (!before.json || !after.json) {
-    return before.text === null ? section([], gap(`The state before is not known: ${before.problem}`))
-      : before.text === after.text && before.type === after.type && !after.truncated ? section([], el('p', 'note', 'Nothing in its text.'))
-      : section([], el('p', 'note', 'Before, the state was this ', classOf(before), ':'), ...value(before));
+  if (!treeOf(after) && after.text === null) return value(after);
+  // The JSON and the text may name a field differently, so both states take one form.
+  const isByText = Boolean(before.fields || after.fields);
+  const [oldTree, newTree] = [before, after].map(it => isByText ? it.fields ?? it.json : it.json);
+  const section = (changed, ...summary) => [el('h3', '', 'What changed'), ...summary, el('h3', '', 'The state'), ...value({...after, json: newTree}, changed)];
+  const nothing = text => section([], el('p', 'note', text));
+  const [oldRoot, newRoot] = [oldTree, newTree].map(it => it && parse(it));
+  const [oldClass, newClass] = [stateClass(before, oldRoot), stateClass(after, newRoot)];
+  const found = oldClass && newClass && oldClass !== newClass ? [{path: ['class'], before: oldClass, after: newClass}] : [];
+  if (!oldTree || !newTree) {
+    return before.text === null ? section([], gap(`The state before is not known: ${reasonOf(before.problem)}`))
+      : before.text !== after.text || found.length > 0 ? section([], el('ul', 'diff', ...found.map(changeItem)), ...markedTexts(before.text, after.text ?? ''))
+      : nothing(after.truncated ? 'Nothing in the beginning of its text.' : 'Nothing in its text.');
   }
-  const found = [];
-  for (const change of changes(parse(before.json), parse(after.json))) {
+  const marked = [];
+  for (const change of changes(oldRoot, newRoot)) {
+    // The path of what was removed opens its parent, and marks nothing.
+    marked.push(change.after === undefined ? [...change.path.slice(0, -1), null] : change.path);
     if (found.push(change) > MAX_CHANGES) break;
   }
-  if (found.length === 0 && before.type !== after.type) found.push({path: [], before: before.type ?? 'null', after: after.type ?? 'null'});
-  if (found.length === 0 && withoutHashes(before.text) !== withoutHashes(after.text)) {
-    const texts = fromDifference(before.text ?? '', after.text ?? '', BRIEF).map(it => el('pre', '', userText(it.slice(0, BRIEF))));
-    return section([], gap('Its JSON is the same, but its text differs. Before and after:'), ...texts);
+  if (found.length > 0) {
+    return section(marked, el('ul', 'diff', ...found.slice(0, MAX_CHANGES).map(changeItem)), found.length > MAX_CHANGES ? gap(`These are the first ${MAX_CHANGES} changes.`) : '');
   }
-  const side = (tag, it) => it === undefined ? el('span', 'note', 'none') : el(tag, '', userText(brief(it, BRIEF)));
-  return section(found.map(it => it.path),
-    el('ul', 'diff', ...found.slice(0, MAX_CHANGES).map(it => {
-      const [from, to] = fromDifference(it.before, it.after, BRIEF);
-      return el('li', '', userText(it.path.join('.'), 'name'), ' ', side('del', from), ' → ', side('ins', to));
-    })),
-    found.length === 0 ? el('p', 'note', after.truncated || after.text === null ? 'Nothing in its JSON.' : 'Nothing.') : found.length > MAX_CHANGES ? gap(`These are the first ${MAX_CHANGES} changes.`) : '');
+  return withoutHashes(before.text) !== withoutHashes(after.text)
+    ? section([], gap('Its JSON is the same, but its text differs. Before and after:'), ...markedTexts(before.text ?? '', after.text ?? ''))
+    : nothing(isByText ? 'Nothing in its text.' : after.truncated || after.text === null ? 'Nothing in its JSON.' : 'Nothing.');
 }
 
 /** Returns an item of a list: a head, a time, and what follows. */

@@ -4,7 +4,7 @@ import {byId, count, el, plural} from './dom.js';
 import {fill, go, link, onPage, pager, present} from './pages.js';
 import {ask, may} from './requests.js';
 import {rowTable} from './rows.js';
-import {record, userText} from './values.js';
+import {reasonOf, record, userText} from './values.js';
 
 const PAGE_ROWS = 50;
 const MAX_PARTS = 6;
@@ -30,15 +30,16 @@ async function listRows(query) {
   const [from, to] = [partsOf(query, 'from'), partsOf(query, 'to')];
   offerParts(Math.max(1, from.length, to.length));
   if ([...from, ...to].includes('')) throw new Error('Keys are ordered by their first part, and then by the next. Fill in the earlier parts too.');
-  const {rows, next} = await ask('views/rows', present({
+  const {rows, next, entities} = await ask('views/rows', present({
     view: query.view, 'key-begins': query.key, 'key-from': JSON.stringify(from), 'key-to': JSON.stringify(to),
-    order: query.order, after: query.after, limit: PAGE_ROWS, json: true}));
+    order: query.order, after: query.after, limit: PAGE_ROWS, json: true, summaries: true}));
   if (query.view === view) offerParts(Math.max(...rows.map(row => row.key.length), 0));
   const isWhole = !query.key && !query.after && from.length + to.length === 0;
   return [
     // Also above the table, as the keyboard has two stops in each line.
     rows.length > PAGE_ROWS / 5 ? pager('views', query, next) : '',
-    ...(rows.length > 0 ? rowTable(query.view, rows) : [el('p', 'note', isWhole ? 'This view has no rows.' : 'No row is in this range.')]),
+    ...(rows.length > 0 ? rowTable(query.view, rows.map(row => ({...row, entity: entities.find(it => it.persistenceId === row.persistenceId)})))
+      : [el('p', 'note', isWhole ? 'This view has no rows.' : 'No row is in this range. Capitals and spaces count here, but not in the search.')]),
     pager('views', query, next)];
 }
 
@@ -48,7 +49,7 @@ function summary(view) {
   return record('view', [name, ...view.types.map(type => userText(type, 'tag'))], plural(view.rows, 'row'),
     view.ready ? '' : el('p', 'note facts-of', progress, ` Being built: ${count(view.done)} of ${count(view.total)} entities`),
     view.ready && view.stale ? el('p', 'note facts-of', 'Some rows may be those of a former function, and are to be made again.') : '',
-    view.failure === null ? '' : el('p', 'bad facts-of', userText(view.failure)));
+    view.failure === null ? '' : el('p', 'bad facts-of', userText(reasonOf(view.failure))));
 }
 
 async function listViews() {

@@ -3,6 +3,7 @@ package io.troupe.management.internal.dashboard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.management.internal.dashboard.ClusterView.Node;
+import io.troupe.management.internal.dashboard.ClusterView.Shard;
 import io.troupe.management.internal.dashboard.DashboardReport.Asks;
 import io.troupe.management.internal.dashboard.DashboardReport.Deliveries;
 import io.troupe.management.internal.dashboard.DashboardReport.Failures;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class ClusterFiguresTest {
   private final ClusterFigures figures = new ClusterFigures();
+  private List<Shard> shards = List.of(ledBy("a", true));
 
   @Test
   void the_nodes_of_a_larger_store_report_less_often_and_still_count() {
@@ -110,13 +112,33 @@ class ClusterFiguresTest {
         .containsExactly(new DashboardReport.Calls("mail", 5, 1, true));
   }
 
+  @Test
+  void the_figures_are_complete_once_the_leader_of_each_shard_has_had_time_to_report() {
+    add("a", report(1, 1, 1, 0), 0);
+    assertThat(at(0, true).point().complete()).isTrue();
+
+    for (Shard uncounted : List.of(ledBy(null, true), ledBy("b", true), ledBy("a", false))) {
+      shards = List.of(ledBy("a", true), uncounted);
+      assertThat(at(1, true).point().complete()).isFalse();
+      assertThat(at(1, true).point().lag()).containsOnlyKeys("b");
+    }
+    shards = List.of(ledBy("a", true));
+
+    assertThat(at(2, true).point().complete()).isFalse();
+    assertThat(at(4, true).point().complete()).isTrue();
+  }
+
+  private static Shard ledBy(String leader, boolean isServed) {
+    return new Shard(List.of("a", "b"), leader, List.of(), isServed);
+  }
+
   private void add(String node, DashboardReport report, long second) {
     figures.add(node, report, TimeUnit.SECONDS.toNanos(second));
   }
 
   private ClusterFigures.Now at(long second, boolean reachesB) {
     List<Node> nodes = List.of(new Node("a", "", true, false), new Node("b", "", reachesB, false));
-    return figures.next(nodes, Set.of(), 0, TimeUnit.SECONDS.toNanos(second));
+    return figures.next(nodes, shards, Set.of(), 0, TimeUnit.SECONDS.toNanos(second));
   }
 
   private static DashboardReport report(long run, int asks, double millis, int timedOut) {

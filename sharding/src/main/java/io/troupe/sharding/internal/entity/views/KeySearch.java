@@ -1,17 +1,21 @@
 package io.troupe.sharding.internal.entity.views;
 
-import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.base.ViewKeys.Range;
 import io.troupe.sharding.internal.node.plugins.journal.Names;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * Finds the rows of one view by texts that a person has typed. A view declares no kinds for its
@@ -19,6 +23,11 @@ import java.util.concurrent.CompletionStage;
  * with an {@link IllegalArgumentException} if the view has only keys of another kind. Thread-safe.
  */
 public final class KeySearch {
+  /** A search looks through so many matches for the rows of preferred entities. */
+  private static final int MAX_VISITED = 5_000;
+
+  private static final int PAGE_ROWS = 250;
+
   private final ViewReads reads;
   private final String view;
   private final Collection<String> types;
@@ -30,26 +39,87 @@ public final class KeySearch {
   }
 
   /**
-   * Returns up to {@code limit} rows whose keys begin with a text. Whole matches of the first part
-   * come first, and backwards: where a time follows in the key, these are the newest.
+   * Returns up to {@code limit} rows whose keys begin with a text, and none if the keys are of
+   * another kind. Whole matches of the first part come first, and backwards: where a time follows
+   * in the key, these are the newest.
+   *
+   * @param first persistence ids whose rows come before all others
    */
-  public CompletionStage<List<KeyedValue>> find(String text, int limit) {
-    List<CompletionStage<MergedRows>> pages = new ArrayList<>();
-    for (TypedPart meaning : TypedPart.meaningsOf(List.of(), text)) {
-      if (meaning.key().get(0) instanceof String) {
-        Range whole = ViewKeys.prefix(meaning.key());
-        pages.add(read(whole, true, limit));
-        pages.add(read(new Range(whole.until(), meaning.range().until()), false, limit));
-      } else {
-        pages.add(read(meaning.range(), true, limit));
+  public CompletionStage<Matches<KeyedValue>> find(Spellings text, int limit, Set<String> first) {
+    return text.in(this::firstTextFrom)
+        .thenCompose(found -> {
+          Walk walk = new Walk(limit, first);
+          TypedPart.meaningsOf(List.of(), text.typed().toUpperCase(Locale.ROOT)).stream()
+              .filter(it -> !(it.key().getFirst() instanceof String))
+              .forEach(it -> walk.add(it.range(), true));
+          List<List<Object>> keys = found.beginnings().stream().map(List::<Object>of).toList();
+          keys.forEach(key -> walk.add(ViewKeys.prefix(key), true));
+          keys.forEach(key ->
+              walk.add(
+                  new Range(ViewKeys.prefix(key).until(), ViewKeys.textPrefix(key).until()),
+                  false));
+          return walk.goOn()
+              .thenApply(isWhole ->
+                  new Matches<>(walk.rows(), found.beginnings(), isWhole && found.isComplete()));
+        });
+  }
+
+  private CompletionStage<Optional<String>> firstTextFrom(String text) {
+    List<Object> key = List.of(text);
+    return firstKeyIn(new Range(ViewKeys.textPrefix(key).from(), ViewKeys.ofKind(key).until()))
+        .thenApply(found -> found.map(it -> (String) it.getFirst()));
+  }
+
+  /** Reads ranges of matches, until no further row could be among the shown ones. */
+  private final class Walk {
+    private final Deque<PageRequest> pages = new ArrayDeque<>();
+    private final List<KeyedValue> preferred = new ArrayList<>();
+    private final List<KeyedValue> others = new ArrayList<>();
+    private final int limit;
+    private final Set<String> first;
+    private final boolean prefersSome;
+    private int visited;
+
+    private Walk(int limit, Set<String> first) {
+      this.limit = limit;
+      this.first = first;
+      this.prefersSome =
+          types.stream().anyMatch(type -> first.stream().anyMatch(id -> id.startsWith(type + "|")));
+    }
+
+    private void add(Range range, boolean isDescending) {
+      pages.add(
+          new PageRequest(range, isDescending, prefersSome ? PAGE_ROWS : limit, Optional.empty()));
+    }
+
+    /** Gives false if it has stopped at {@link #MAX_VISITED}. */
+    private CompletionStage<Boolean> goOn() {
+      boolean isDone = pages.isEmpty() || (prefersSome ? preferred : others).size() >= limit;
+      if (isDone || visited >= MAX_VISITED) {
+        return CompletableFuture.completedStage(isDone);
+      }
+      PageRequest request = pages.remove();
+      return reads
+          .rows(view, types, request)
+          .thenCompose(page -> {
+            page.rows().forEach(this::visit);
+            page.next().map(request::after).ifPresent(pages::addFirst);
+            return goOn();
+          });
+    }
+
+    private void visit(KeyedValue row) {
+      visited++;
+      List<KeyedValue> kept =
+          first.contains(ViewKeys.decode(row.getKey()).persistenceId()) ? preferred : others;
+      if (kept.size() < limit) {
+        kept.add(row);
       }
     }
-    return Stages.all(pages.stream())
-        .thenApply(all -> all.stream().flatMap(it -> it.rows().stream()).limit(limit).toList())
-        .thenCompose(rows ->
-            rows.isEmpty()
-                ? beginningWith(List.of(text)).thenApply(isOfRightKind -> rows)
-                : CompletableFuture.completedStage(rows));
+
+    private List<KeyedValue> rows() {
+      return Stream.concat(preferred.stream(), others.stream()).limit(limit).toList();
+    }
   }
 
   /** Returns the rows whose keys have these parts, of which the last is only a beginning. */
@@ -111,12 +181,9 @@ public final class KeySearch {
   }
 
   private CompletionStage<Optional<List<Object>>> firstKeyIn(Range range) {
-    return read(range, false, 1)
+    return reads
+        .rows(view, types, new PageRequest(range, false, 1, Optional.empty()))
         .thenApply(
             page -> page.rows().stream().findFirst().map(it -> ViewKeys.decode(it.getKey()).key()));
-  }
-
-  private CompletionStage<MergedRows> read(Range range, boolean isDescending, int limit) {
-    return reads.rows(view, types, new PageRequest(range, isDescending, limit, Optional.empty()));
   }
 }

@@ -212,6 +212,15 @@ public final class ViewReads {
         after);
   }
 
+  /** Returns the first id of a type, or else the first persistence id, that is not below a text. */
+  CompletionStage<Optional<String>> firstId(Optional<String> type, String from) {
+    ReadEntities which =
+        ReadEntities.newBuilder().setType(type.orElse("")).setOfAnyType(type.isEmpty()).build();
+    ViewKeys.Range range = new ViewKeys.Range(ByteString.copyFromUtf8(from), ALL.until());
+    return ids(which, ByteString.EMPTY, new PageRequest(range, false, 1, Optional.empty()))
+        .thenApply(page -> page.rows().stream().findFirst().map(it -> it.getKey().toStringUtf8()));
+  }
+
   /** Returns the types that the shards find among their persistence ids. */
   public CompletionStage<List<String>> types() {
     ReadEntities which = ReadEntities.newBuilder().setOnlyTypes(true).build();
@@ -234,16 +243,21 @@ public final class ViewReads {
     PageRequest request =
         new PageRequest(
             new ViewKeys.Range(start, ALL.until()), false, limit, after.map(cursors::decode));
-    return shards()
-        .thenCompose(shards ->
-            MergedPage.read(
-                shards.stream().map(shard -> entitiesOf(shard, which, start)).toList(),
-                request,
-                steps))
+    return ids(which, start, request)
         .thenApply(page ->
             new EntityPage(
                 page.rows().stream().map(row -> row.getKey().toStringUtf8()).toList(),
                 page.next().map(cursors::encode)));
+  }
+
+  private CompletionStage<MergedRows> ids(
+      ReadEntities which, ByteString prefix, PageRequest request) {
+    return shards()
+        .thenCompose(shards ->
+            MergedPage.read(
+                shards.stream().map(shard -> entitiesOf(shard, which, prefix)).toList(),
+                request,
+                steps));
   }
 
   private static MergedPage.Part entitiesOf(Shard shard, ReadEntities which, ByteString prefix) {
