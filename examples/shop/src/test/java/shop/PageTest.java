@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -111,6 +113,59 @@ class PageTest {
     }
   }
 
+  /** The manual has the pictures of this test. */
+  @Test
+  void support_finds_a_failing_charge_with_the_role_read(
+      @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
+    Path tokens =
+        Files.writeString(directory.resolve("tokens"), "support read the-token-of-support\n");
+    String[] options = {
+      "-Dshop.payment-time=1h", "-Dtroupe.management.named-tokens-file=" + tokens
+    };
+    try (LocalShop shop = new LocalShop(directory, 0, options);
+        Browser page = new Browser(directory)) {
+      page.open(shop.uri());
+      shop.nodes().forEach(node -> page.await("#" + node.name(), "up"));
+      Client client = new Client(shop.uri());
+      for (String customer :
+          List.of("Clara Meyer", "Clara Schmidt", "Clara Schmidt", "Clarence Ito")) {
+        client.cartAfter("PAYING", buy(client, customer, customer.length() % 4 + 1));
+      }
+      follow(page, "#dashboard");
+      page.await("#where", "figures of 3 nodes");
+      page.await("#problems", "all served");
+      photograph(page, "dashboard");
+
+      shop.provider().setBroken(true);
+      buy(client, "Clara Schmidt", 3);
+      page.await("nav", "1 failing");
+      page.type("#token", "the-token-of-support");
+      page.await("#role", "support may read");
+      page.type("#search-text", "clara " + ENTER);
+      page.await("#found .status", "charge fails");
+      page.await("#found .line", "13100");
+      photograph(page, "search");
+
+      page.click("#found .status a");
+      page.await("#timeline", "answers 50");
+      page.click("[data-event='3'] a");
+      page.await("#state .diff", "cents 7200 → 13100");
+      photograph(page, "entity");
+      assertEquals(List.of(), page.errors());
+    }
+  }
+
+  /** Returns the path of a cart with some masks and a hat, whose payment has begun. */
+  private static String buy(Client client, String customer, int masks) {
+    String cart = client.newCart(customer);
+    client.post(cart + "/items", Map.of("sku", "mask", "quantity", masks)).ok();
+    client.post(cart + "/items", Map.of("sku", "hat", "quantity", 1)).ok();
+    client.post(cart + "/checkout", Map.of()).ok();
+    client.cartAfter("RESERVING", cart);
+    client.post(cart + "/pay", Map.of("card", "good")).ok();
+    return cart;
+  }
+
   private static void follow(Browser page, String link) {
     page.open(URI.create(page.eval("document.querySelector(arguments[0]).href", link).asText()));
   }
@@ -129,7 +184,6 @@ class PageTest {
     page.await("#timeline", "Call charge");
     page.click("[data-event='3'] a");
     page.await("#state .diff", "lines.mask.quantity 1 → 2");
-    photograph(page, "cart");
 
     page.back();
     page.await("#state", "PAYING");
@@ -139,7 +193,6 @@ class PageTest {
     // One search and one click lead from the customer's name to the same charge.
     page.type("#search-text", MARKUP + ENTER);
     page.await("#found .status", "charge fails");
-    photograph(page, "search");
     page.click("#found .status a");
     page.await("#timeline", "Call charge");
   }
