@@ -314,7 +314,11 @@ class DashboardSupportTest {
 
   @Test
   void the_link_of_a_match_is_on_the_screen_of_a_phone() {
-    Carts.store(system, "6aa940d7-5da8-3c90-9953-4b52e524aa78", "create:Philippa Featherstonehaugh:1", "pay");
+    Carts.store(
+        system,
+        "6aa940d7-5da8-3c90-9953-4b52e524aa78",
+        "create:Philippa Featherstonehaugh:1",
+        "pay");
     browser.emulate(360, 700, "light");
     open(READ, "");
 
