@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * A directory that belongs to one owner, and is open in one place only.
@@ -42,6 +43,9 @@ public final class DataDirectory implements AutoCloseable {
           ".gitkeep",
           "System Volume Information",
           "$RECYCLE.BIN");
+
+  /** What a crash during the first {@link #open} can leave. */
+  private static final Pattern LEFTOVER = Pattern.compile("(identity|new)([.]\\w+)?[.]tmp");
 
   private final Path path;
   private final DirectoryLock lock;
@@ -95,6 +99,7 @@ public final class DataDirectory implements AutoCloseable {
     try {
       Directories.create(directory);
       Path real = directory.toRealPath();
+      refuseIfInUseBefore(real);
       DirectoryLock lock = DirectoryLock.acquire(real);
       try {
         return new DataDirectory(real, lock, identify(real, owner, newestFormat, toFill));
@@ -197,8 +202,8 @@ public final class DataDirectory implements AutoCloseable {
       throws IOException {
     Path file = directory.resolve(Identity.FILE);
     if (!Files.exists(file)) {
-      DurableFile.deleteLeftovers(directory);
       refuseIfInUseBefore(directory);
+      DurableFile.deleteLeftovers(directory);
       if (toFill) {
         DurableFile.write(directory.resolve(NEW), out -> {});
       }
@@ -213,12 +218,13 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Refuses a directory that has data and no identity. A node must not take it for an empty one.
+   * Refuses a directory that has data and no identity. A node must not take it for an empty one,
+   * nor change another program's files. Needs no lock, as the identity is written before any data.
    */
   private static void refuseIfInUseBefore(Path directory) throws IOException {
     try (var entries = Files.list(directory)) {
       var found = entries.filter(DataDirectory::mayBeData).findFirst();
-      if (found.isPresent()) {
+      if (found.isPresent() && !Files.exists(directory.resolve(Identity.FILE))) {
         throw new DataDirectoryException(
             String.format(
                 "data directory %s has no file %s but is not empty (it holds %s); restore "
@@ -234,7 +240,8 @@ public final class DataDirectory implements AutoCloseable {
       String[] recovered = entry.toFile().list();
       return recovered != null && recovered.length > 0;
     }
-    return !NO_DATA.contains(String.valueOf(entry.getFileName()));
+    String name = String.valueOf(entry.getFileName());
+    return !NO_DATA.contains(name) && !LEFTOVER.matcher(name).matches();
   }
 
   private static void refuseIfFile(Path directory) throws DataDirectoryException {

@@ -1,6 +1,7 @@
 package io.troupe.app.node;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import io.troupe.actors.Group;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.Troupe;
@@ -62,6 +63,7 @@ public final class AppNode implements AutoCloseable {
     ActorSystem<Void> system = null;
     try {
       HttpSettings http = HttpSettings.from(config);
+      requireCluster(config);
       Troupe.check(SYSTEM_NAME, config);
       system = ActorSystem.create(Behaviors.empty(), SYSTEM_NAME, config);
       return start(system, http);
@@ -72,6 +74,15 @@ public final class AppNode implements AutoCloseable {
       stopQuietly(system);
       Thread.currentThread().interrupt();
       throw new NodeStartException("interrupted while starting", e);
+    }
+  }
+
+  /** Pekko would say so only after Troupe has written to the data directory. */
+  private static void requireCluster(Config config) {
+    String key = "pekko.actor.provider";
+    if (!config.getString(key).matches("cluster|.*[.]ClusterActorRefProvider")) {
+      throw new ConfigException.BadValue(
+          config.getValue(key).origin(), key, "this node needs Pekko Cluster; use cluster");
     }
   }
 

@@ -3,6 +3,7 @@ package io.troupe.persistence.internal.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValueType;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and checks the keys below one path of a configuration. Bounds are inclusive. Each error
- * names the whole key, its value and the fix. Immutable.
+ * names the whole key, its value, the fix, and the file and line. Immutable.
  */
 public final class Section {
   /** Counts are sizes of queues in memory. */
@@ -209,7 +210,9 @@ public final class Section {
       throw exception == null
           ? new ConfigException.BadValue(pathOf(key), wrong.getMessage(), wrong)
           : (RuntimeException)
-              exception.apply(pathOf(key) + ": " + wrong.getMessage()).initCause(wrong);
+              exception
+                  .apply(pathOf(key) + ": " + wrong.getMessage() + placeOf(pathOf(key)))
+                  .initCause(wrong);
     }
   }
 
@@ -229,7 +232,21 @@ public final class Section {
       return new ConfigException.BadValue(
           config.getValue(whole).origin(), whole, "is " + shown + "; " + fix);
     }
-    return exception.apply(whole + (showsValues ? " = " + shown : " is invalid") + ": " + fix);
+    return exception.apply(
+        whole + (showsValues ? " = " + shown : " is invalid") + ": " + fix + placeOf(whole));
+  }
+
+  /** Returns where a key is set, in brackets; nothing for a default, or for a text in code. */
+  private String placeOf(String whole) {
+    try {
+      ConfigOrigin origin = config.getValue(whole).origin();
+      boolean isInFile = origin.url() != null && !"reference.conf".equals(origin.resource());
+      return isInFile || origin.description().matches("system properties|env variables?")
+          ? " (" + origin.description() + ")"
+          : "";
+    } catch (ConfigException notSet) {
+      return "";
+    }
   }
 
   /**
