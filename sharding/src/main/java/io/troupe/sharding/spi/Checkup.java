@@ -13,9 +13,11 @@ import io.troupe.sharding.internal.admin.doctor.Results;
 import io.troupe.sharding.internal.admin.doctor.SettingChecks;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.base.FindingCode;
+import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +75,11 @@ public final class Checkup {
   public static Answer examine(ActorSystem<?> system, boolean isManagedOnNetwork) {
     Config config = system.settings().config();
     Results results = new Results();
-    long storedBytes = StoreNode.get(system).health().storedBytes();
-    MachineChecks.run(Machine.read(ReplicaHost.get(system).directory(""), storedBytes), results);
+    StoreNode store = StoreNode.get(system);
+    long rocksdbBytes =
+        store.mayHoldShards() ? StoreSettings.read(config).stateOptions().memoryBytes() : 0;
+    Path directory = ReplicaHost.get(system).directory("");
+    MachineChecks.run(Machine.read(directory, store.health().storedBytes(), rocksdbBytes), results);
     SettingChecks.run(config, results);
     return new Answer(
         new Examination(

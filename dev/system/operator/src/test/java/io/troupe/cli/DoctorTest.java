@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DoctorTest {
 
   private static final String OF_MACHINE =
-      "unsafe-file-system, too-few-open-files, serial-collector, too-many-cores";
+      "unsafe-file-system, too-few-open-files, serial-collector, too-many-cores, too-little-memory";
 
   private static final String PRODUCTION =
       NodeSettings.SERVER + "troupe.management.doctor.accept = [" + OF_MACHINE + "]\n";

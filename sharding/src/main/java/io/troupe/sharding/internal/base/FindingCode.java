@@ -100,6 +100,7 @@ public enum FindingCode {
   NO_EXIT_JVM(WARNING),
   SERIAL_COLLECTOR(WARNING),
   TOO_MANY_CORES(WARNING),
+  TOO_LITTLE_MEMORY(WARNING),
   SETTINGS_DIFFER(WARNING),
 
   /** A check that has thrown, or a trouble that has no code of its own. */

@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 public final class MachineChecks {
 
   private static final Pattern ON_NETWORK =
-      Pattern.compile("nfs\\d?|cifs|smb.*|ceph|9p|fuse[.](sshfs|glusterfs|s3fs|gcsfuse|ceph-fuse)");
+      Pattern.compile("nfs\\d?|autofs|cifs|smb.*|ceph|afs|lustre|gpfs|beegfs");
+  private static final Pattern OF_HOST =
+      Pattern.compile("9p|virtiofs|vboxsf|prl_fs|vmhgfs|drvfs|fakeowner");
+  private static final Pattern FUSE = Pattern.compile("fuse(blk)?([.].*)?");
   private static final Pattern OPEN_FILES =
       Pattern.compile("Max open files +(\\d{1,18}|unlimited)");
 
@@ -24,11 +27,17 @@ public final class MachineChecks {
 
   private static final int USABLE_CORES = 16;
 
+  /**
+   * The least that classes, compiled code, threads, buffers and the journal take beside the heap.
+   */
+  private static final long JVM_BYTES = 192 << 20;
+
   private MachineChecks() {}
 
   public static void run(Machine machine, Results results) {
     checkFileSystem(machine, results);
     checkOpenFiles(machine, results);
+    checkMemory(machine, results);
     if (machine.collectors().isEmpty()) {
       results
           .unchecked()
@@ -75,8 +84,33 @@ public final class MachineChecks {
 
   /** A server does not start on a file system that loses its files. */
   private static Optional<String> riskOf(String fileSystem) {
-    return Optional.of("a network file system, whose locks and syncs Troupe cannot rely on")
-        .filter(risk -> ON_NETWORK.matcher(fileSystem).matches());
+    String risk = ", whose locks and syncs Troupe cannot rely on";
+    if (ON_NETWORK.matcher(fileSystem).matches()) {
+      return Optional.of("a network file system" + risk);
+    } else if (OF_HOST.matcher(fileSystem).matches()) {
+      return Optional.of("a folder that a host shares with its guest" + risk);
+    }
+    return Optional.of("a file system in user space" + risk)
+        .filter(_ -> FUSE.matcher(fileSystem).matches());
+  }
+
+  private static void checkMemory(Machine machine, Results results) {
+    long needed = machine.heapBytes() + machine.rocksdbBytes() + JVM_BYTES;
+    long limit = machine.memoryLimitBytes().orElse(Long.MAX_VALUE);
+    if (needed > limit) {
+      results
+          .findings()
+          .add(
+              FindingCode.TOO_LITTLE_MEMORY.of(
+                  "the process is killed above %d MiB of memory, but may need %d MiB for its heap, %d MiB for RocksDB, and at least %d MiB for the rest of the JVM"
+                      .formatted(
+                          limit >> 20,
+                          machine.heapBytes() >> 20,
+                          machine.rocksdbBytes() >> 20,
+                          JVM_BYTES >> 20),
+                  "raise the limit above %d MiB, or lower `-Xmx` or `troupe.sharding.state.rocksdb-memory`"
+                      .formatted(needed >> 20)));
+    }
   }
 
   private static void checkOpenFiles(Machine machine, Results results) {

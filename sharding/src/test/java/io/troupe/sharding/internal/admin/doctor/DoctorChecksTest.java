@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ring.Finding;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +34,7 @@ class DoctorChecksTest {
     long storedBytes;
     List<String> collectors = List.of("G1 Young Generation", "G1 Old Generation");
     long heapBytes = 1L << 30;
+    OptionalLong memoryLimit = OptionalLong.of(2L << 30);
     int cores = 4;
     OptionalLong coresOfHost = OptionalLong.empty();
   }
@@ -45,6 +50,8 @@ class DoctorChecksTest {
             it.storedBytes,
             it.collectors,
             it.heapBytes,
+            Math.min(it.heapBytes / 4, 256 << 20),
+            it.memoryLimit,
             it.cores,
             it.coresOfHost),
         results);
@@ -58,8 +65,20 @@ class DoctorChecksTest {
   }
 
   @Test
-  void data_on_the_network_is_named_with_its_file_system() {
-    for (String type : List.of("nfs", "nfs4", "cifs", "smb3")) {
+  void data_that_is_on_no_local_disk_is_named_with_its_file_system() {
+    for (String type :
+        List.of(
+            "nfs",
+            "nfs4",
+            "cifs",
+            "smb3",
+            "autofs",
+            "virtiofs",
+            "vboxsf",
+            "lustre",
+            "fuse",
+            "fuseblk",
+            "fuse.juicefs")) {
       assertThat(check(it -> it.fileSystem = type).findings())
           .singleElement()
           .asString()
@@ -82,6 +101,39 @@ class DoctorChecksTest {
               it.storedBytes = 200L << 30;
             }))
         .containsExactly("too-few-open-files");
+  }
+
+  @Test
+  void the_heap_and_the_native_memory_must_fit_into_the_container() {
+    assertThat(check(it -> it.memoryLimit = OptionalLong.of(1_280 << 20)).findings())
+        .singleElement()
+        .asString()
+        .contains("too-little-memory", "1280 MiB", "1024 MiB for its heap", "256 MiB for RocksDB");
+    assertThat(codes(it -> it.memoryLimit = OptionalLong.empty())).isEmpty();
+    assertThat(
+            codes(it -> {
+              it.heapBytes = 128 << 20;
+              it.memoryLimit = OptionalLong.of(384 << 20);
+            }))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0::/, memory.max, 512, 512",
+    "0::/, memory.max, max, -1",
+    "0::/system.slice/bank.service, system.slice/memory.max, 512, 512",
+    "0::/system.slice/bank.service, user.slice/memory.max, 512, -1",
+    "4:memory:/docker/1f, memory/memory.limit_in_bytes, 512, 512",
+    "4:memory:/docker/1f, memory/docker/1f/memory.limit_in_bytes, 9223372036854771712, -1"
+  })
+  void the_limit_of_memory_is_that_of_the_control_group_or_of_one_above(
+      String groups, String file, String content, long limit, @TempDir Path root)
+      throws IOException {
+    Files.createDirectories(root.resolve(file).getParent());
+    Files.writeString(root.resolve(file), content + "\n");
+
+    assertThat(Machine.memoryLimit("3:cpuset:/\n" + groups, root).orElse(-1)).isEqualTo(limit);
   }
 
   @Test
