@@ -10,8 +10,8 @@ import java.time.Instant;
  * @param store the time at which its cluster was founded, which identifies that cluster
  * @param time the moment that it holds, by the clock of the node that took it
  * @param shards the number of shards of its cluster
- * @param records the number of its own records, without those of earlier backups. Each receipt of a
- *     key, each send and each timer is a record
+ * @param records the number of its own records, without those of earlier backups. Only the result
+ *     of a restore counts those too. Each receipt of a key, each send and each timer is a record
  * @param bytes the size of these records in the target
  */
 public record Backup(

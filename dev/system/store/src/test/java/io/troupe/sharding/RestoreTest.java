@@ -102,7 +102,7 @@ class RestoreTest {
         Rig fresh = Rig.of(1, directory.resolve("new")).settings(REMEMBER + AWAIT).startUnready()) {
       Accounts.init(old.system("node-1"));
       NAMES.forEach(name -> Accounts.deposit(old.system("node-1"), name, 5));
-      done(admin(old, "node-1").backup(target, true, progress -> {}));
+      Backup full = done(admin(old, "node-1").backup(target, true, progress -> {}));
       Accounts.deposit(old.system("node-1"), "anna", 2);
       Backup increment = done(admin(old, "node-1").backup(target, false, progress -> {}));
       Accounts.deposit(old.system("node-1"), "anna", 100);
@@ -151,7 +151,12 @@ class RestoreTest {
               done(
                   admin(fresh, "node-1")
                       .restore(target, progress -> startedDuringRestore.addAll(started))))
-          .isEqualTo(increment);
+          .extracting(Backup::id, Backup::time, Backup::records, Backup::bytes)
+          .containsExactly(
+              increment.id(),
+              increment.time(),
+              full.records() + increment.records(),
+              full.bytes() + increment.bytes());
 
       assertThat(startedDuringRestore).isEmpty();
       assertThat(get(early)).isEqualTo(8);

@@ -172,7 +172,12 @@ class BackupInBucketTest {
 
       ActorSystem<Void> restored = start("new", "shards = 5, bootstrap = command" + keyFile);
       assertThat(done(ShardingAdmin.get(restored).restore(TARGET, progress -> {})))
-          .isEqualTo(increment);
+          .extracting(Backup::id, Backup::time, Backup::records, Backup::bytes)
+          .containsExactly(
+              increment.id(),
+              increment.time(),
+              full.records() + increment.records(),
+              full.bytes() + increment.bytes());
       assertThat(await(states(restored).getObject("Cart|small")).value()).contains("second");
       assertThat(await(states(restored).getObject("Cart|large")).value().map(large::equals))
           .contains(true);

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.cut.CutPosition;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import troupe.shaded.protobuf.ByteString;
@@ -27,6 +28,20 @@ public final class Manifests {
         manifest.getMoment().getShards(),
         manifest.getPiecesList().stream().mapToLong(Piece::getRecords).sum(),
         manifest.getPiecesList().stream().mapToLong(Piece::getBytes).sum());
+  }
+
+  /** Describes the last backup of a chain, with the records and bytes of the whole chain. */
+  public static Backup describeWhole(List<Manifest> chain) {
+    List<Backup> all = chain.stream().map(Manifests::describe).toList();
+    Backup last = all.getLast();
+    return new Backup(
+        last.chain(),
+        last.number(),
+        last.store(),
+        last.time(),
+        last.shards(),
+        all.stream().mapToLong(Backup::records).sum(),
+        all.stream().mapToLong(Backup::bytes).sum());
   }
 
   /**

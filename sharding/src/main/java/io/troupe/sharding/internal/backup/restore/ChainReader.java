@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.restore;
 
+import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.backup.format.BlockHistories;
 import io.troupe.sharding.internal.backup.format.Catalog;
@@ -132,7 +133,7 @@ public final class ChainReader {
   }
 
   private void verify(int usualBytes) throws IOException, InterruptedException {
-    long total = bytes();
+    long total = whole().bytes();
     long done = 0;
     try (PieceReader pieces = new PieceReader(catalog, chain, piecesAhead)) {
       for (Manifest manifest : chain) {
@@ -172,9 +173,9 @@ public final class ChainReader {
     return chain.stream().allMatch(it -> it.getHasBlocks() && it.getMoment().getShards() == shards);
   }
 
-  /** Returns the size of the chain in its target. */
-  private long bytes() {
-    return chain.stream().mapToLong(it -> Manifests.describe(it).bytes()).sum();
+  /** Returns the last backup, with the records of the chain, and their size in the target. */
+  Backup whole() {
+    return Manifests.describeWhole(chain);
   }
 
   /** Returns the size of the largest record that a sink can get, if the chain is verified. */
@@ -188,7 +189,7 @@ public final class ChainReader {
   }
 
   void readInto(Sink sink, boolean keepsBlocks) throws IOException, InterruptedException {
-    long total = chain.stream().mapToLong(it -> Manifests.describe(it).records()).sum();
+    long total = whole().records();
     long done = 0;
     try (PieceReader pieces = new PieceReader(catalog, chain, piecesAhead)) {
       for (Manifest manifest : chain) {

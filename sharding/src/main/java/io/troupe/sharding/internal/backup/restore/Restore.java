@@ -123,7 +123,7 @@ public final class Restore {
     }
     restoreAuditKey(backup.getAuditKey());
     open(content, opening(backup, later));
-    return Manifests.describe(backup);
+    return records.whole();
   }
 
   /** With the key, the lines that the old cluster has written can still be found. */

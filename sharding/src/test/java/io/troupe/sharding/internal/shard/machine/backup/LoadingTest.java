@@ -110,8 +110,26 @@ class LoadingTest {
     return fresh.restore(target, choice, NOW, progress -> {});
   }
 
-  private static AdminResult<Backup> done(Manifest backup) {
-    return new AdminResult.Done<>(Manifests.describe(backup));
+  private AdminResult<Backup> done(Manifest backup) throws IOException {
+    return done(target, backup);
+  }
+
+  private static AdminResult<Backup> done(BackupTarget source, Manifest backup) throws IOException {
+    return new AdminResult.Done<>(Manifests.describeWhole(new Catalog(source).chainTo(backup)));
+  }
+
+  @Test
+  void a_restore_counts_the_records_and_bytes_of_the_whole_chain() throws IOException {
+    Backup full = Manifests.describe(backUp());
+    old.write("late", claim("late", 1, 1));
+    old.write("late", putState("late", 1, 1, "state"));
+    Backup increment = Manifests.describe(backUp());
+
+    Backup restored = ((AdminResult.Done<Backup>) restore(BackupChoice.newest())).value();
+
+    assertThat(restored.id()).isEqualTo(increment.id()).isNotEqualTo(full.id());
+    assertThat(restored.records()).isEqualTo(full.records() + increment.records());
+    assertThat(restored.bytes()).isEqualTo(full.bytes() + increment.bytes());
   }
 
   private static AbstractStringAssert<?> assertRefused(AdminResult<Backup> result) {
@@ -256,7 +274,7 @@ class LoadingTest {
         .contains("key " + newKey);
     assertThat(fresh.stages()).containsOnly(Stage.EMPTY);
     assertThat(fresh.restore(withBoth, BackupChoice.newest(), NOW, progress -> {}))
-        .isEqualTo(done(last));
+        .isEqualTo(done(withBoth, last));
   }
 
   @Test
@@ -281,7 +299,7 @@ class LoadingTest {
     }
 
     assertThat(fresh.restore(source, BackupChoice.newest(), NOW, progress -> {}))
-        .isEqualTo(done(last));
+        .isEqualTo(done(source, last));
     fresh.useBlocks(false);
     assertThat(new Catalog(target).records(fresh.backUp(target, true, NOW, random), 0))
         .filteredOn(record -> record.getHistory().getPersistenceId().equals("long"))
