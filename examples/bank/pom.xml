@@ -10,6 +10,8 @@
   <version>1</version>
 
   <properties>
+    <!-- Without these flags, Java warns of native libraries and of sun.misc.Unsafe. -->
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <pekko.version>1.7.0</pekko.version>
@@ -119,7 +121,14 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.8.1</version>
         <configuration>
-          <mainClass>bank.Main</mainClass>
+          <executable>${java.home}/bin/java</executable>
+          <arguments>
+            <argument>--enable-native-access=ALL-UNNAMED</argument>
+            <argument>--sun-misc-unsafe-memory-access=allow</argument>
+            <argument>-classpath</argument>
+            <classpath/>
+            <argument>bank.Main</argument>
+          </arguments>
         </configuration>
       </plugin>
     </plugins>
@@ -240,7 +249,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+              <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             </configuration>
             <executions>
               <execution>

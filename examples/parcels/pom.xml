@@ -10,6 +10,8 @@
   <version>1</version>
 
   <properties>
+    <!-- Without these flags, Java warns of native libraries and of sun.misc.Unsafe. -->
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <pekko.version>1.7.0</pekko.version>
@@ -83,7 +85,14 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.8.1</version>
         <configuration>
-          <mainClass>parcels.Main</mainClass>
+          <executable>${java.home}/bin/java</executable>
+          <arguments>
+            <argument>--enable-native-access=ALL-UNNAMED</argument>
+            <argument>--sun-misc-unsafe-memory-access=allow</argument>
+            <argument>-classpath</argument>
+            <classpath/>
+            <argument>parcels.Main</argument>
+          </arguments>
         </configuration>
       </plugin>
     </plugins>

@@ -5,6 +5,8 @@
   <version>1</version>
 
   <properties>
+    <!-- Without these flags, Java warns of native libraries and of sun.misc.Unsafe. -->
+    <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

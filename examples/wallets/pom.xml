@@ -123,7 +123,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
-          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -131,7 +131,14 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.8.1</version>
         <configuration>
-          <mainClass>wallets.Main</mainClass>
+          <executable>${java.home}/bin/java</executable>
+          <arguments>
+            <argument>--enable-native-access=ALL-UNNAMED</argument>
+            <argument>--sun-misc-unsafe-memory-access=allow</argument>
+            <argument>-classpath</argument>
+            <classpath/>
+            <argument>wallets.Main</argument>
+          </arguments>
         </configuration>
       </plugin>
     </plugins>

@@ -55,6 +55,8 @@ final class Nodes implements AutoCloseable {
       Path log = Path.of("target/node-%s-of-%s.log".formatted(node, count));
       List<String> options =
           new ArrayList<>(List.of("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseG1GC"));
+      options.add("--enable-native-access=ALL-UNNAMED");
+      options.add("--sun-misc-unsafe-memory-access=allow");
       options.addAll(List.of(configuration, "-Dnode=" + node, "-Ddata=" + data));
       options.add("-Dcounters.port=" + httpPorts.get(node - 1));
       options.add("-Dpekko.management.http.port=" + managementPorts.get(node - 1));

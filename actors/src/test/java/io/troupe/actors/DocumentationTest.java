@@ -198,6 +198,25 @@ class DocumentationTest {
     shown.forEach((file, text) -> assertThat(file).hasContent(text));
   }
 
+  /** {@code exec:java} runs in Maven's JVM, which has no flags of the project. */
+  @ParameterizedTest
+  @ValueSource(strings = {"bank", "counters", "parcels", "seats", "shop", "wallets"})
+  void each_jvm_of_an_example_has_the_flags_without_which_java_warns(String name) {
+    Path example = ROOT.resolve("examples").resolve(name);
+    String text = read(example.resolve("pom.xml")) + read(example.resolve("README.md"));
+
+    assertThat(text).contains("<argLine>").doesNotContain("exec:java");
+    assertThat(
+            Pattern.compile("(?s)<argLine>.*?<|<arguments>.*?<classpath/>|\\{ java .*? -cp ")
+                .matcher(text)
+                .results()
+                .map(MatchResult::group))
+        .allSatisfy(jvm ->
+            assertThat(jvm)
+                .contains(
+                    "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
+  }
+
   @Test
   void the_first_page_of_the_javadoc_has_the_configuration_of_the_readme() {
     assertThat(read(ROOT.resolve("sharding/src/main/javadoc/overview.html")))

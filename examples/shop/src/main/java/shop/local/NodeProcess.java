@@ -37,6 +37,8 @@ public final class NodeProcess {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     words.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    words.add("--enable-native-access=ALL-UNNAMED");
+    words.add("--sun-misc-unsafe-memory-access=allow");
     words.addAll(List.of("-Dtroupe.node-id=" + name, "-Dshop.http-port=" + httpPort));
     words.add("-Dpekko.management.http.port=" + managementPort);
     words.addAll(options);
