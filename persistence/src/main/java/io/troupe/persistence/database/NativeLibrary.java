@@ -44,6 +44,11 @@ final class NativeLibrary {
       link(spareDirectory);
       Class.forName(JniDBFactory.class.getName());
       return true;
+    } catch (IllegalCallerException denied) {
+      LOG.warn(
+          "Java denies native access: using LevelDB's slower pure-Java engine. For the native"
+              + " engine, start Java with --enable-native-access=ALL-UNNAMED");
+      return false;
     } catch (LinkageError | ReflectiveOperationException | IOException e) {
       LOG.warn(
           "Native LevelDB does not load ({}): using the slower pure-Java engine. If neither"

@@ -25,16 +25,22 @@ final class NativeHeap {
 
   /** Is linked at its first use, so that a start does not wait for that. */
   private static final class Trim {
-    /** Other C libraries lack the function. */
+    private static final @Nullable MethodHandle FUNCTION = link();
+
+    /** Other C libraries lack the function, and Java may allow native access only to RocksDB. */
     @SuppressWarnings("restricted") // as RocksDB's own library is
-    private static final @Nullable MethodHandle FUNCTION =
-        Linker.nativeLinker()
+    private static @Nullable MethodHandle link() {
+      Linker linker = Linker.nativeLinker();
+      try {
+        return linker
             .defaultLookup()
             .find("malloc_trim")
-            .map(it ->
-                Linker.nativeLinker()
-                    .downcallHandle(it, FunctionDescriptor.of(JAVA_INT, JAVA_LONG)))
+            .map(it -> linker.downcallHandle(it, FunctionDescriptor.of(JAVA_INT, JAVA_LONG)))
             .orElse(null);
+      } catch (IllegalCallerException denied) {
+        return null;
+      }
+    }
   }
 
   private NativeHeap() {}

@@ -48,6 +48,13 @@ final class NativeLibrary {
             "RocksDB is not on the class path; add org.rocksdb:rocksdbjni, on which troupe-sharding"
                 + " depends",
             e);
+      } catch (IllegalCallerException denied) {
+        Module rocksdb = RocksDB.class.getModule();
+        throw new IOException(
+            "RocksDB stores the shards, and is a native library, but Java denies native access:"
+                + " start Java with --enable-native-access="
+                + (rocksdb.isNamed() ? rocksdb.getName() : "ALL-UNNAMED"),
+            denied);
       } catch (IOException | LinkageError | RuntimeException e) {
         failures.add("from " + parent + " (" + e + ")");
       }

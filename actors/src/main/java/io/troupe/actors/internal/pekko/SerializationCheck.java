@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.pekko;
 
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.internal.pekko.PekkoFeature;
 import java.lang.reflect.Field;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.List;
@@ -35,7 +36,7 @@ public final class SerializationCheck {
   /**
    * Adds the exemption. Call it before Troupe's actors start.
    *
-   * @throws TroupeConfigurationException if this version of Pekko does not allow it
+   * @throws TroupeConfigurationException if Java or this version of Pekko does not allow it
    */
   public static void exemptTroupe(ActorSystem<?> system) {
     Settings settings = system.settings().classicSettings();
@@ -49,8 +50,15 @@ public final class SerializationCheck {
       field.setAccessible(true);
       field.set(settings, exempt.concat(CollectionConverters.asScala(PREFIXES)));
     } catch (ReflectiveOperationException | InaccessibleObjectException refused) {
+      String quoted = PREFIXES.stream().map(it -> '"' + it + '"').toList().toString();
       throw new TroupeConfigurationException(
-          "serialize-messages or serialize-creators is on: add " + PREFIXES + " to " + KEY,
+          "Troupe cannot exempt its own messages from serialize-messages and serialize-creators: add %s to %s%s"
+              .formatted(
+                  quoted,
+                  KEY,
+                  refused instanceof IllegalAccessException
+                      ? ", or " + PekkoFeature.ALLOW_FINAL_FIELDS
+                      : ""),
           refused);
     }
   }

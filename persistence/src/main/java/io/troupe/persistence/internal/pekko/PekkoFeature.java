@@ -21,6 +21,10 @@ public final class PekkoFeature {
     void run(ActorSystem system) throws ReflectiveOperationException;
   }
 
+  /** The fix for a feature that sets a final field of Pekko, which Java 26 and later may deny. */
+  public static final String ALLOW_FINAL_FIELDS =
+      "start Java with --enable-final-field-mutation=ALL-UNNAMED";
+
   private final String name;
   private final ClassLoader loader;
   private final List<String> classes;

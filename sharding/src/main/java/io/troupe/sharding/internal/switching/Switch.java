@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.internal.pekko.PekkoFeature;
 import io.troupe.sharding.internal.base.SwitchSettings;
 import io.troupe.sharding.internal.base.pekko.ExtensionMaps;
 import io.troupe.sharding.internal.base.pekko.HeldPermits;
@@ -51,9 +52,17 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
           SwitchSettings settings = SwitchSettings.read(system.settings().config());
           if (settings.isEnabled()) {
             StoreContract.SWITCH.require(system);
-            replacePlugins(system, settings);
-            enterAll(system, settings);
-            holdRecoveries(system, settings);
+            try {
+              replacePlugins(system, settings);
+              enterAll(system, settings);
+              holdRecoveries(system, settings);
+            } catch (IllegalAccessException denied) {
+              throw new TroupeConfigurationException(
+                  "Troupe refuses troupe.sharding.switch.replaces, because Java lets it set no"
+                      + " final field of Pekko: "
+                      + PekkoFeature.ALLOW_FINAL_FIELDS,
+                  denied);
+            }
           }
           return new Extension() {};
         }
@@ -89,7 +98,8 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
     ONCE.get(system);
   }
 
-  private static void replacePlugins(ExtendedActorSystem system, SwitchSettings settings) {
+  private static void replacePlugins(ExtendedActorSystem system, SwitchSettings settings)
+      throws IllegalAccessException {
     Config config = system.settings().config();
     ClassLoader loader = system.dynamicAccess().classLoader();
     ReplacedPlugins.requireNoneLeftBehind(config, loader);
@@ -104,7 +114,8 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
   }
 
   /** In a closed store, a recovery would time out, and its actor would stop for good. */
-  private static void holdRecoveries(ExtendedActorSystem system, SwitchSettings settings) {
+  private static void holdRecoveries(ExtendedActorSystem system, SwitchSettings settings)
+      throws IllegalAccessException {
     if (settings.replacesPlugins()
         && !ReplacedPlugins.hasJournalForTests(system.settings().config())) {
       HeldPermits.until(

@@ -62,9 +62,11 @@ public final class HeldPermits {
    *
    * @param replaced the plugin ids that mean Troupe
    * @param end is called when the first actor waits, on another thread
+   * @throws IllegalAccessException if Java lets no final field be set
    */
   public static void until(
-      ExtendedActorSystem system, List<String> replaced, Supplier<CompletionStage<?>> end) {
+      ExtendedActorSystem system, List<String> replaced, Supplier<CompletionStage<?>> end)
+      throws IllegalAccessException {
     HeldPermits held = new HeldPermits(system, end);
     ActorRef front =
         new FunctionRef(
@@ -83,7 +85,7 @@ public final class HeldPermits {
             });
     try {
       field().set(Persistence.get(system), front);
-    } catch (ReflectiveOperationException e) {
+    } catch (NoSuchFieldException e) {
       throw new LinkageError(
           "the recovery permitter was found at the start, and is not any more", e);
     }

@@ -42,12 +42,17 @@ public final class RepliedErrors {
     if (cause != null
         && (error instanceof CompletionException || error instanceof ExecutionException)) {
       mark(cause);
-    } else if (error.getClass().getName().startsWith("io.troupe.") && !includes(error)) {
+    } else if (error.getClass().getName().startsWith("io.troupe.") && !hasNote(error)) {
       error.addSuppressed(new Note());
     }
   }
 
   public static boolean includes(Throwable failure) {
+    MarkingPromise.markCompleted();
+    return hasNote(failure);
+  }
+
+  private static boolean hasNote(Throwable failure) {
     return Stream.of(failure.getSuppressed()).anyMatch(Note.class::isInstance);
   }
 

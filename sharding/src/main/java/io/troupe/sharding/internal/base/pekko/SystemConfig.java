@@ -13,11 +13,15 @@ import org.apache.pekko.actor.ActorSystem;
 public final class SystemConfig {
   private SystemConfig() {}
 
-  /** Returns false if Pekko Persistence has started, and so may have read the old sections. */
-  public static boolean replace(ActorSystem system, Config config) {
+  /**
+   * Returns false if Pekko Persistence has started, and so may have read the old sections.
+   *
+   * @throws IllegalAccessException if Java lets no final field be set
+   */
+  public static boolean replace(ActorSystem system, Config config) throws IllegalAccessException {
     try {
       field().set(system.settings(), config);
-    } catch (ReflectiveOperationException e) {
+    } catch (NoSuchFieldException e) {
       throw new LinkageError("the configuration was found at the start, and is not any more", e);
     }
     return !system.hasExtension(org.apache.pekko.persistence.Persistence$.MODULE$);
