@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.node;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Pace;
+import io.troupe.persistence.JournalException;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.base.Steps;
 import io.troupe.sharding.internal.base.UsedTypes;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -42,6 +44,7 @@ public final class ShardAccess {
   private final Shard.Shared shared;
   private final RestoreGate restoreGate;
   private final MigrationGate migrationGate;
+  private final Supplier<List<String>> obstacles;
   private final LargeItems largeItems;
   private final PromiseRounds promises;
   private final ViewBatches viewBatches;
@@ -55,11 +58,16 @@ public final class ShardAccess {
   private final CompletableFuture<Shards> open = new CompletableFuture<>();
   private volatile List<LocalReplica<?, ?, ?>> replicas = List.of();
 
+  /**
+   * @param obstacles gives the reasons for which this node is not ready
+   */
   ShardAccess(
       ActorSystem<?> system,
       Shard.Shared shared,
       RestoreGate restoreGate,
-      MigrationGate migrationGate) {
+      MigrationGate migrationGate,
+      Supplier<List<String>> obstacles) {
+    this.obstacles = obstacles;
     this.migrationGate = migrationGate;
     this.shared = shared;
     this.restoreGate = restoreGate;
@@ -79,6 +87,7 @@ public final class ShardAccess {
     this.shared = shared;
     this.migrationGate = real.migrationGate;
     this.restoreGate = real.restoreGate;
+    this.obstacles = real.obstacles;
     this.largeItems = real.largeItems;
     this.promises = real.promises;
     this.viewBatches = real.viewBatches;
@@ -124,6 +133,29 @@ public final class ShardAccess {
   /** Returns the shards once they are open, for reading and writing data. */
   public CompletionStage<Shards> open() {
     return open;
+  }
+
+  /** Does the same, but fails if the store stays closed for as long as a request is held. */
+  public CompletionStage<Shards> openInTime(Steps steps) {
+    return isOpen()
+        ? open
+        : steps
+            .atMost(shared.settings().holdTimeout(), open)
+            .thenCompose(_ ->
+                isOpen()
+                    ? open
+                    : CompletableFuture.failedStage(new JournalException.Unavailable(whyClosed())));
+  }
+
+  public boolean isOpen() {
+    return open.isDone();
+  }
+
+  /** Says that the store is closed, why, and what to do. */
+  public String whyClosed() {
+    String closed = "the store is closed";
+    String reasons = String.join("; ", obstacles.get());
+    return reasons.startsWith(closed) ? reasons : closed + ": " + reasons;
   }
 
   /** Returns the shards once they are placed, for operators. */

@@ -129,7 +129,9 @@ public final class StoreNode implements Extension {
             host.directory("opened"),
             () -> ring.client().newestState().getFoundedMillis(),
             system.dispatchers().lookup(ShardingDispatcher.IO));
-    this.shards = new ShardAccess(system, shared, restoreGate, migrationGate);
+    this.shards =
+        new ShardAccess(
+            system, shared, restoreGate, migrationGate, () -> health().readiness().reasons());
     this.database =
         new ShardDatabase(
             host.surroundings(),

@@ -51,4 +51,7 @@ interface Actions {
   void noteSecondStore(RingState own, KnownStore first);
 
   void endNode();
+
+  /** Ends this node as a downed member ends, so that it is started again. */
+  void endForQuarantine(String by);
 }

@@ -47,7 +47,7 @@ final class Bootstrap {
     /** The node has a store, and is in no Pekko Cluster yet. */
     JOINING_CLUSTER,
     RUNNING,
-    /** The node has the wrong store, and ends. */
+    /** The node ends: it has the wrong store, or has none and is quarantined. */
     ENDED
   }
 
@@ -66,6 +66,13 @@ final class Bootstrap {
               JOINING_CLUSTER,
               it -> it.facts.store().hasFounding(),
               STARTING,
+              SEEKING_STORE,
+              AWAITING_COMMAND,
+              CHECKING,
+              FOUNDING),
+          new Transition(
+              ENDED,
+              it -> it.quarantinedBy != null,
               SEEKING_STORE,
               AWAITING_COMMAND,
               CHECKING,
@@ -94,6 +101,9 @@ final class Bootstrap {
 
   /** The command that this node carries out. */
   private @Nullable BeginCommand command;
+
+  /** The node that has quarantined this one while it had no store. */
+  private @Nullable String quarantinedBy;
 
   private boolean hasAskedToFound;
   private boolean hasBegunRing;
@@ -139,6 +149,16 @@ final class Bootstrap {
     join.onMark(facts, address, mark, isFound);
     if (mark == Mark.FOUNDED) {
       check.onAnswer(address, tick, isFound);
+    }
+  }
+
+  /**
+   * Only a restart ends a quarantine, and no store can be founded across one. Downing ends a node
+   * that the store can do without; a node without a store has nothing that another node needs.
+   */
+  void onQuarantinedBy(String address) {
+    if (state != STARTING && !facts.store().hasFounding()) {
+      quarantinedBy = address;
     }
   }
 
@@ -198,11 +218,13 @@ final class Bootstrap {
         if (hasBegunRing && !facts.store().getAwaitsRestore()) {
           actions.permitGroups();
         }
+      } else if (state == ENDED && quarantinedBy != null) {
+        actions.endForQuarantine(quarantinedBy);
       } else if (state == ENDED) {
         actions.endNode();
       }
     }
-    if (state != STARTING && !facts.store().hasFounding()) {
+    if (state != STARTING && state != ENDED && !facts.store().hasFounding()) {
       check.ask(facts, Optional.ofNullable(command));
     }
     if (state == FOUNDING && !hasAskedToFound) {

@@ -230,6 +230,7 @@ final class ClusterJoin {
                         ? "It knows no store: start the store's nodes, or for a new store all of %s and all other seed nodes or contact points"
                             .formatted(known.nodes())
                         : "Start a majority of %s with their data, and check the seed nodes or the discovery"
-                            .formatted(known.voters())));
+                            .formatted(known.voters())))
+        .map(facts::withDiscovery);
   }
 }

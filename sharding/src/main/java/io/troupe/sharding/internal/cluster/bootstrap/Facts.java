@@ -22,7 +22,7 @@ record Facts(Instant now, RingState store, Optional<Node> node, Gateway gateway,
           RingState.getDefaultInstance(),
           Optional.empty(),
           new Gateway(false, Map.of(), List.of()),
-          new Pekko(false, List.of(), Optional.empty(), false));
+          new Pekko(false, List.of(), Optional.empty(), Optional.empty(), false));
 
   /**
    * A node whose store has started.
@@ -60,12 +60,15 @@ record Facts(Instant now, RingState store, Optional<Node> node, Gateway gateway,
    * @param isOutside whether this node has yet to join a Pekko Cluster, and still can
    * @param members the addresses of the members that are not on their way out
    * @param contactPoints empty unless Cluster Bootstrap leaves joining to Troupe
+   * @param discovery what Cluster Bootstrap has found, as a sentence; empty unless it finds the
+   *     nodes
    * @param holdsSeedNodes whether Pekko's own attempt to join the seed nodes does nothing
    */
   record Pekko(
       boolean isOutside,
       List<String> members,
       Optional<ClusterFormation.Listed> contactPoints,
+      Optional<String> discovery,
       boolean holdsSeedNodes) {}
 
   /** Returns the node. Call it only once the store has started. */
@@ -75,6 +78,11 @@ record Facts(Instant now, RingState store, Optional<Node> node, Gateway gateway,
 
   NodeId self() {
     return started().self().node();
+  }
+
+  /** Adds what the discovery has found to a reason for which this node waits for other nodes. */
+  String withDiscovery(String reason) {
+    return pekko.discovery().map(found -> reason + ". " + found).orElse(reason);
   }
 
   Map<NodeId, String> peers() {

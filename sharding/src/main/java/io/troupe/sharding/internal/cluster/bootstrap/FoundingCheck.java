@@ -167,7 +167,10 @@ final class FoundingCheck {
    */
   private Optional<String> whyJoinFirst(Facts facts) {
     String fix = "To found the store before the node joins, ";
-    if (!settings.seeds().isEmpty() || tick <= TICKS_BEFORE_JOIN) {
+    if (facts.pekko().discovery().isPresent()
+        && (tick <= TICKS_BEFORE_JOIN || settings.contactPoints().isEmpty())) {
+      return facts.pekko().discovery();
+    } else if (!settings.seeds().isEmpty() || tick <= TICKS_BEFORE_JOIN) {
       return Optional.of("See " + RingSettings.SEED_NODES);
     } else if (settings.contactPoints().isEmpty()) {
       return Optional.of(
@@ -237,7 +240,7 @@ final class FoundingCheck {
                             + " a store: start its node"));
     return store
         .map(reason -> new Objection(reason, true))
-        .or(() -> silence.map(reason -> new Objection(reason, false)));
+        .or(() -> silence.map(reason -> new Objection(facts.withDiscovery(reason), false)));
   }
 
   private Optional<Objection> ofFounders(Facts facts) {
@@ -305,6 +308,12 @@ final class FoundingCheck {
 
   /** Returns why a node that founds no store by itself has none. */
   String whyNoStore(Facts facts) {
+    return facts.peers().isEmpty()
+        ? facts.withDiscovery(adviceWithoutStore(facts))
+        : adviceWithoutStore(facts);
+  }
+
+  private String adviceWithoutStore(Facts facts) {
     RingSettings ring = facts.started().settings();
     return withStore(met(facts).toList())
         .map(address ->

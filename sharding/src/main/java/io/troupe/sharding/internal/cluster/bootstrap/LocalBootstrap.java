@@ -64,6 +64,7 @@ public final class LocalBootstrap implements Extension {
 
   private volatile RingEvent.@Nullable Status ring;
   private volatile ClusterFormation.@Nullable Listed contactPoints;
+  private volatile @Nullable String discovery;
   private volatile boolean holdsSeedNodes;
   private volatile List<String> waitsFor = List.of();
   private volatile Bootstrap.State state = Bootstrap.State.STARTING;
@@ -155,6 +156,11 @@ public final class LocalBootstrap implements Extension {
     addresses.forEach(actions::lookFor);
   }
 
+  /** Takes what the discovery of Cluster Bootstrap has found, as a sentence for an operator. */
+  public void setDiscovery(String found) {
+    discovery = settings.seeds().isEmpty() ? found : null;
+  }
+
   /**
    * Called when Troupe starts, before the node meets peers.
    *
@@ -232,6 +238,7 @@ public final class LocalBootstrap implements Extension {
             pekko.isOutside(),
             pekko.members(),
             Optional.ofNullable(contactPoints),
+            Optional.ofNullable(discovery),
             holdsSeedNodes));
   }
 
@@ -316,6 +323,11 @@ public final class LocalBootstrap implements Extension {
     @Override
     public void onIntroduction(String address) {
       actions.lookFor(address);
+    }
+
+    @Override
+    public void onQuarantinedBy(String address) {
+      tell((it, _) -> it.onQuarantinedBy(address));
     }
   }
 }

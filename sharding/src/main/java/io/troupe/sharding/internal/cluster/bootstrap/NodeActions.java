@@ -23,6 +23,8 @@ import java.util.function.IntFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.AddressFromURIString;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.cluster.Cluster;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -188,5 +190,19 @@ final class NodeActions implements Actions {
   @Override
   public void endNode() {
     system.terminate();
+  }
+
+  /** A member in quarantine cannot leave, and would stay behind as unreachable. */
+  @Override
+  public void endForQuarantine(String by) {
+    LOG.warn(
+        "This node downs itself, as it has no store yet, and the node at {} has quarantined it."
+            + " Start it again",
+        by);
+    if (pekko.members().isEmpty()) {
+      var _ = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.clusterDowningReason());
+    } else {
+      Cluster.get(system).down(pekko.address());
+    }
   }
 }

@@ -35,6 +35,11 @@ public interface PekkoAccess {
     void onMark(String address, Mark mark, long tick, boolean isFound);
 
     void onIntroduction(String address);
+
+    /**
+     * The node at this address has quarantined this ActorSystem. It repeats that when it is asked.
+     */
+    void onQuarantinedBy(String address);
   }
 
   /** Gives an ActorSystem another access than its own remoting. */

@@ -23,6 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.remote.artery.ThisActorSystemQuarantinedEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -160,6 +161,7 @@ final class RemotingAccess implements PekkoAccess {
     @Override
     public void preStart() {
       answers = getSelf();
+      system.getEventStream().subscribe(getSelf(), ThisActorSystemQuarantinedEvent.class);
       if (hasCluster()) {
         getContext()
             .actorOf(StandingActor.props(RemotingAccess.this::membership), StandingActor.NAME);
@@ -172,6 +174,9 @@ final class RemotingAccess implements PekkoAccess {
       return receiveBuilder()
           .match(CurrentClusterState.class, state -> listener.onClusterStarted())
           .match(ActorIdentity.class, this::onIdentity)
+          .match(
+              ThisActorSystemQuarantinedEvent.class,
+              event -> listener.onQuarantinedBy(event.remoteAddress().address().toString()))
           .match(String.class, this::onStanding)
           .match(byte[].class, this::onIntroduction)
           .build();

@@ -11,12 +11,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.pekko.pattern.AskTimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Future$;
 import scala.runtime.BoxedUnit;
+import scala.util.Failure;
+import scala.util.Try;
 
 /**
  * Sends the asks of this node to one type of entity, or refuses them in an overload. Asks with very
@@ -54,9 +57,29 @@ public final class Asks implements LimitedEntityRef.Limit {
    */
   @Override
   public <T> Future<T> send(long timeoutNanos, Supplier<Future<T>> ask) {
-    if (!mayRefuse || timeoutNanos <= 0) {
-      return run.measurements().hasListeners() ? timed(clock.getAsLong(), ask.get()) : ask.get();
+    if (!access.isOpen()) {
+      return sendAtOnce(ask).transform(this::explained, ExecutionContext.parasitic$.MODULE$);
     }
+    return mayRefuse && timeoutNanos > 0 ? sendUnlessHopeless(timeoutNanos, ask) : sendAtOnce(ask);
+  }
+
+  private <T> Future<T> sendAtOnce(Supplier<Future<T>> ask) {
+    return run.measurements().hasListeners() ? timed(clock.getAsLong(), ask.get()) : ask.get();
+  }
+
+  /** An ask waits for the store to open. If it times out first, that is no overload. */
+  private <T> Try<T> explained(Try<T> outcome) {
+    return outcome instanceof Failure<T> failure
+            && failure.exception().getClass() == AskTimeoutException.class
+            && !access.isOpen()
+        ? new Failure<>(
+            new AskTimeoutException(
+                failure.exception().getMessage() + " Here, " + access.whyClosed()))
+        : outcome;
+  }
+
+  private <T> Future<T> sendUnlessHopeless(long timeoutNanos, Supplier<Future<T>> ask) {
+
     long startNanos = clock.getAsLong();
     AskLimit limit =
         limits.computeIfAbsent(

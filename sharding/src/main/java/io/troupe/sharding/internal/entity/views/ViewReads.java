@@ -118,7 +118,7 @@ public final class ViewReads {
 
   private CompletionStage<List<Shard>> shards() {
     return access
-        .open()
+        .openInTime(steps)
         .thenApply(open ->
             silentShards.isEmpty()
                 ? open.all()
@@ -347,8 +347,10 @@ public final class ViewReads {
   public CompletionStage<Done> whenReady(
       String view, Collection<String> types, Consumer<Progress> progress) {
     Watch watch = new Watch(view, progress);
-    return steps
-        .repeat(() -> state(view, types).thenComposeAsync(watch::goesOn, usersCode))
+    return access
+        .open()
+        .thenCompose(
+            _ -> steps.repeat(() -> state(view, types).thenComposeAsync(watch::goesOn, usersCode)))
         .thenApply(ended -> Done.getInstance());
   }
 

@@ -115,6 +115,9 @@ class LocalBootstrapTest {
               public void onClusterStarted() {}
 
               @Override
+              public void onQuarantinedBy(String address) {}
+
+              @Override
               public void onMembership(String address, long round, Membership membership) {
                 answers.add(address + " " + round + " " + membership);
               }
