@@ -18,6 +18,7 @@ public record RegisterSpec<S>(GroupId id, Codec<S> values) {
   }
 
   public static <S> RegisterSpec<S> of(String id, Codec<S> values) {
+    requireNonNull(id, "id");
     return new RegisterSpec<>(new GroupId(id), values);
   }
 }

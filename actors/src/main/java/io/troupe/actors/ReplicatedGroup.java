@@ -36,6 +36,7 @@ public record ReplicatedGroup<C, Q, R>(
       Codec<C> commands,
       Codec<Q> queries,
       Codec<R> replies) {
+    requireNonNull(id, "id");
     return new ReplicatedGroup<>(new GroupId(id), machine, false, commands, queries, replies);
   }
 
@@ -46,6 +47,7 @@ public record ReplicatedGroup<C, Q, R>(
       Codec<C> commands,
       Codec<Q> queries,
       Codec<R> replies) {
+    requireNonNull(id, "id");
     return new ReplicatedGroup<>(new GroupId(id), machine, true, commands, queries, replies);
   }
 }

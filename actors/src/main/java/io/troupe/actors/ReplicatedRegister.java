@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.protocols.GroupId;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -55,6 +57,7 @@ public interface ReplicatedRegister<S> {
 
   /** Sets the value of {@code key}, whatever it was. */
   default CompletionStage<RegisterOutcome<S>> write(String key, S value) {
+    requireNonNull(value, "value");
     return change(key, before -> Optional.of(value));
   }
 
@@ -64,6 +67,8 @@ public interface ReplicatedRegister<S> {
    */
   default CompletionStage<RegisterOutcome<S>> compareAndSet(
       String key, Optional<S> expected, Optional<S> update) {
+    requireNonNull(expected, "expected");
+    requireNonNull(update, "update");
     return change(key, before -> before.equals(expected) ? update : before);
   }
 

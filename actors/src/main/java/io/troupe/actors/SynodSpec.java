@@ -18,6 +18,7 @@ public record SynodSpec<V>(GroupId id, Codec<V> values) {
   }
 
   public static <V> SynodSpec<V> of(String id, Codec<V> values) {
+    requireNonNull(id, "id");
     return new SynodSpec<>(new GroupId(id), values);
   }
 }

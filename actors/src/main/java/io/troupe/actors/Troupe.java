@@ -1,5 +1,7 @@
 package io.troupe.actors;
 
+import static java.util.Objects.requireNonNull;
+
 import com.typesafe.config.Config;
 import io.troupe.actors.internal.node.Node;
 import io.troupe.protocols.GroupId;
@@ -33,6 +35,8 @@ public final class Troupe implements Extension {
    * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
    */
   public static void check(String systemName, Config config) {
+    requireNonNull(systemName, "systemName");
+    requireNonNull(config, "config");
     Node.check(systemName, config);
   }
 
@@ -42,6 +46,7 @@ public final class Troupe implements Extension {
    * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
    */
   public static Troupe get(ActorSystem<?> system) {
+    requireNonNull(system, "system");
     return Id.INSTANCE.apply(system);
   }
 
@@ -76,6 +81,7 @@ public final class Troupe implements Extension {
    * @throws IllegalStateException if the group is already started here
    */
   public <C, Q, R> Group<C, Q, R> start(ReplicatedGroup<C, Q, R> group) {
+    requireNonNull(group, "group");
     return node.start(group);
   }
 
@@ -88,6 +94,8 @@ public final class Troupe implements Extension {
    * @throws IllegalStateException if the group is already started here
    */
   public <C, Q, R> Group<C, Q, R> start(ReplicatedGroup<C, Q, R> group, Config settings) {
+    requireNonNull(group, "group");
+    requireNonNull(settings, "settings");
     return node.start(group, settings);
   }
 
@@ -99,6 +107,7 @@ public final class Troupe implements Extension {
    * @throws IllegalStateException if the group is already started or called here
    */
   public <C, Q, R> Group<C, Q, R> call(ReplicatedGroup<C, Q, R> group) {
+    requireNonNull(group, "group");
     return node.call(group);
   }
 
@@ -119,6 +128,8 @@ public final class Troupe implements Extension {
    * @throws IllegalStateException if the group is already started or called here
    */
   public <C, Q, R> Group<C, Q, R> call(ReplicatedGroup<C, Q, R> group, Config settings) {
+    requireNonNull(group, "group");
+    requireNonNull(settings, "settings");
     return node.call(group, settings);
   }
 
@@ -131,6 +142,7 @@ public final class Troupe implements Extension {
    * @throws IllegalStateException if it is not started or called here
    */
   public CompletionStage<Done> close(GroupId group) {
+    requireNonNull(group, "group");
     return node.close(group);
   }
 
@@ -151,6 +163,7 @@ public final class Troupe implements Extension {
    * replicas and is gone.
    */
   public Optional<String> addressOf(NodeId peer) {
+    requireNonNull(peer, "peer");
     return node.addressOf(peer);
   }
 
@@ -159,6 +172,7 @@ public final class Troupe implements Extension {
    * unreachable as soon as its connection is reset.
    */
   public boolean isReachable(NodeId peer) {
+    requireNonNull(peer, "peer");
     return node.isReachable(peer);
   }
 
@@ -169,6 +183,7 @@ public final class Troupe implements Extension {
    * @throws IllegalStateException if it is already started here
    */
   public <V> Synod<V> synod(SynodSpec<V> synod) {
+    requireNonNull(synod, "synod");
     return node.synod(synod);
   }
 
@@ -179,6 +194,7 @@ public final class Troupe implements Extension {
    * @throws IllegalStateException if they are already started here
    */
   public <S> ReplicatedRegister<S> register(RegisterSpec<S> register) {
+    requireNonNull(register, "register");
     return node.register(register);
   }
 

@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.KeyFile;
 import io.troupe.sharding.internal.backup.format.Targets;
@@ -29,6 +31,8 @@ public final class Backups {
    *     damaged, is encrypted, or has a later format
    */
   public static List<Backup> list(URI target, Consumer<String> unreadable) throws IOException {
+    requireNonNull(target, "target");
+    requireNonNull(unreadable, "unreadable");
     try (BackupTarget opened = Targets.open(target)) {
       return List.copyOf(new Catalog(opened).list(unreadable));
     }
@@ -40,6 +44,9 @@ public final class Backups {
    */
   public static List<Backup> list(URI target, Path keyFile, Consumer<String> unreadable)
       throws IOException {
+    requireNonNull(target, "target");
+    requireNonNull(keyFile, "keyFile");
+    requireNonNull(unreadable, "unreadable");
     try (BackupTarget opened = Targets.open(target, Optional.of(keyFile))) {
       return List.copyOf(new Catalog(opened).list(unreadable));
     }
@@ -52,6 +59,7 @@ public final class Backups {
    * increment needs it.
    */
   public static List<String> incomplete(URI target) throws IOException {
+    requireNonNull(target, "target");
     try (BackupTarget opened = Targets.open(target)) {
       return new Catalog(opened).incomplete();
     }
@@ -63,6 +71,8 @@ public final class Backups {
    * @return the first 100 problems; empty if there are backups, and all can be restored
    */
   public static List<String> verify(URI target, Consumer<Progress> progress) throws IOException {
+    requireNonNull(target, "target");
+    requireNonNull(progress, "progress");
     try (BackupTarget opened = Targets.open(target)) {
       return Verification.ofAll(opened, new GuardedProgress(progress));
     }
@@ -77,6 +87,9 @@ public final class Backups {
    */
   public static List<String> verify(URI target, String id, Consumer<Progress> progress)
       throws IOException {
+    requireNonNull(target, "target");
+    requireNonNull(id, "id");
+    requireNonNull(progress, "progress");
     try (BackupTarget opened = Targets.open(target)) {
       return Verification.of(opened, id, new GuardedProgress(progress));
     }
@@ -88,6 +101,9 @@ public final class Backups {
    */
   public static List<String> verify(URI target, Path keyFile, Consumer<Progress> progress)
       throws IOException {
+    requireNonNull(target, "target");
+    requireNonNull(keyFile, "keyFile");
+    requireNonNull(progress, "progress");
     try (BackupTarget opened = Targets.open(target, Optional.of(keyFile))) {
       return Verification.ofAll(opened, new GuardedProgress(progress));
     }
@@ -96,6 +112,10 @@ public final class Backups {
   /** As {@link #verify(URI, String, Consumer)}, for an encrypted backup. */
   public static List<String> verify(
       URI target, Path keyFile, String id, Consumer<Progress> progress) throws IOException {
+    requireNonNull(target, "target");
+    requireNonNull(keyFile, "keyFile");
+    requireNonNull(id, "id");
+    requireNonNull(progress, "progress");
     try (BackupTarget opened = Targets.open(target, Optional.of(keyFile))) {
       return Verification.of(opened, id, new GuardedProgress(progress));
     }
@@ -109,6 +129,7 @@ public final class Backups {
    * @throws IOException also if the file exists
    */
   public static long createKeyFile(Path keyFile) throws IOException {
+    requireNonNull(keyFile, "keyFile");
     return KeyFile.create(keyFile);
   }
 
@@ -120,6 +141,7 @@ public final class Backups {
    * @return the id of the new key
    */
   public static long rotateKey(Path keyFile) throws IOException {
+    requireNonNull(keyFile, "keyFile");
     return KeyFile.rotate(keyFile);
   }
 
@@ -130,6 +152,7 @@ public final class Backups {
    * @return the id of the new key
    */
   public static long addKey(Path keyFile) throws IOException {
+    requireNonNull(keyFile, "keyFile");
     return KeyFile.add(keyFile);
   }
 
@@ -139,6 +162,7 @@ public final class Backups {
    * @throws IOException also if the file has no such key
    */
   public static void activateKey(Path keyFile, long key) throws IOException {
+    requireNonNull(keyFile, "keyFile");
     KeyFile.activate(keyFile, key);
   }
 
@@ -150,6 +174,8 @@ public final class Backups {
    *     if a target has no backup. The file is then unchanged
    */
   public static void retireKey(Path keyFile, long key, List<URI> targets) throws IOException {
+    requireNonNull(keyFile, "keyFile");
+    requireNonNull(targets, "targets");
     if (targets.isEmpty()) {
       throw new IllegalArgumentException("targets is empty: name those that have the backups");
     }

@@ -62,6 +62,8 @@ public final class CallPolicy {
    * @param longest from {@code first} to 366 days
    */
   public static CallPolicy backoff(Duration first, Duration longest) {
+    Objects.requireNonNull(first, "first");
+    Objects.requireNonNull(longest, "longest");
     return new CallPolicy(
         within("first pause", first, SHORTEST, LONGEST),
         within("longest pause", longest, first, LONGEST),
@@ -74,6 +76,8 @@ public final class CallPolicy {
 
   /** Does the same as {@link #backoff(Duration, Duration)}, with Scala's durations. */
   public static CallPolicy backoff(FiniteDuration first, FiniteDuration longest) {
+    Objects.requireNonNull(first, "first");
+    Objects.requireNonNull(longest, "longest");
     return backoff(DurationConverters.toJava(first), DurationConverters.toJava(longest));
   }
 

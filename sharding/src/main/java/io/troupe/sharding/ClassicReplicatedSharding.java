@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.sharding.internal.entity.Extractor;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
@@ -55,11 +57,13 @@ public final class ClassicReplicatedSharding extends ClusterSharding {
    *     message names it
    */
   public static ClassicReplicatedSharding get(ActorSystem system) {
+    requireNonNull(system, "system");
     return Id.INSTANCE.get(system);
   }
 
   /** Returns the sharding of a typed ActorSystem. */
   public static ClassicReplicatedSharding get(ClassicActorSystemProvider system) {
+    requireNonNull(system, "system");
     return get(system.classicSystem());
   }
 

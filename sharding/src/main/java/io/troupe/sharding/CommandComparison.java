@@ -60,11 +60,13 @@ public final class CommandComparison {
    *     request
    */
   public static CommandComparison byFingerprint(byte[] fingerprint) {
+    Objects.requireNonNull(fingerprint, "fingerprint");
     return new CommandComparison(CommandDigests.ofFingerprint(fingerprint));
   }
 
   /** Does the same as {@link #byFingerprint(byte[])}, with the UTF-8 of a text. */
   public static CommandComparison byFingerprint(String fingerprint) {
+    Objects.requireNonNull(fingerprint, "fingerprint");
     return byFingerprint(fingerprint.getBytes(UTF_8));
   }
 

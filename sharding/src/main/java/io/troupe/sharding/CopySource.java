@@ -73,7 +73,7 @@ public final class CopySource {
   /** Reads events from this journal, such as {@code jdbc-journal}. */
   public CopySource withJournal(String pluginId) {
     return new CopySource(
-        Objects.requireNonNull(pluginId),
+        Objects.requireNonNull(pluginId, "pluginId"),
         snapshotStore,
         stateStore,
         readJournal,
@@ -87,7 +87,7 @@ public final class CopySource {
   public CopySource withSnapshotStore(String pluginId) {
     return new CopySource(
         journal,
-        Objects.requireNonNull(pluginId),
+        Objects.requireNonNull(pluginId, "pluginId"),
         stateStore,
         readJournal,
         tags,
@@ -101,7 +101,7 @@ public final class CopySource {
     return new CopySource(
         journal,
         snapshotStore,
-        Objects.requireNonNull(pluginId),
+        Objects.requireNonNull(pluginId, "pluginId"),
         readJournal,
         tags,
         ids,
@@ -119,7 +119,7 @@ public final class CopySource {
         journal,
         snapshotStore,
         stateStore,
-        Objects.requireNonNull(pluginId),
+        Objects.requireNonNull(pluginId, "pluginId"),
         tags,
         ids,
         choice,

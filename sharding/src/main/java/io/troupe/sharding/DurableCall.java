@@ -135,6 +135,9 @@ public final class DurableCall<Q, R> {
    *     hyphens and underscores
    */
   public static <Q, R> DurableCall<Q, R> of(String name, Class<Q> request, Class<R> result) {
+    Objects.requireNonNull(name, "name");
+    Objects.requireNonNull(request, "request");
+    Objects.requireNonNull(result, "result");
     if (!DeliveryFilter.KIND_OF_CALL.matcher(name).matches()) {
       throw new IllegalArgumentException(
           "the name of a call is invalid: give 1 to 64 ASCII letters, digits, dots, hyphens and"
@@ -150,6 +153,8 @@ public final class DurableCall<Q, R> {
   @SuppressWarnings("unchecked") // a class has no type arguments
   public static <Q, V> DurableCall<Q, StatusReply<V>> ofStatus(
       String name, Class<Q> request, Class<V> value) {
+    Objects.requireNonNull(name, "name");
+    Objects.requireNonNull(request, "request");
     Objects.requireNonNull(value, "value");
     return of(name, request, (Class<StatusReply<V>>) (Class<?>) StatusReply.class);
   }

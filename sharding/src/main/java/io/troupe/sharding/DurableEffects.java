@@ -99,6 +99,7 @@ public final class DurableEffects<M, E, S> {
 
   /** Returns the effects of a type that takes keys and receives sends, and has none of its own. */
   public static <M> DurableEffects<M, Void, Object> none(EntityTypeKey<M> type) {
+    Objects.requireNonNull(type, "type");
     return new DurableEffects<>(
         type, Kind.NONE, Object.class, List.of(), List.of(), List.of(), Map.of());
   }
@@ -106,6 +107,7 @@ public final class DurableEffects<M, E, S> {
   /** Returns {@link #none(EntityTypeKey)} for Pekko's Scala API. */
   public static <M> DurableEffects<M, Void, Object> none(
       org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> type) {
+    Objects.requireNonNull(type, "type");
     return none(JavaAndScala.asJava(type));
   }
 
@@ -116,6 +118,8 @@ public final class DurableEffects<M, E, S> {
    */
   public static <M, E, S> DurableEffects<M, E, S> ofEvents(
       EntityTypeKey<M> type, Class<E> events, Class<S> state) {
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(events, "events");
     return new DurableEffects<>(
         type, Kind.EVENTS, state, List.of(), List.of(), List.of(), Map.of());
   }
@@ -125,6 +129,7 @@ public final class DurableEffects<M, E, S> {
       org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> type,
       Class<E> events,
       Class<S> state) {
+    Objects.requireNonNull(type, "type");
     return ofEvents(JavaAndScala.asJava(type), events, state);
   }
 
@@ -135,12 +140,14 @@ public final class DurableEffects<M, E, S> {
    * @param state gives the handlers their type
    */
   public static <M, S> DurableEffects<M, M, S> ofState(EntityTypeKey<M> type, Class<S> state) {
+    Objects.requireNonNull(type, "type");
     return new DurableEffects<>(type, Kind.STATE, state, List.of(), List.of(), List.of(), Map.of());
   }
 
   /** Returns {@link #ofState(EntityTypeKey, Class)} for Pekko's Scala API. */
   public static <M, S> DurableEffects<M, M, S> ofState(
       org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> type, Class<S> state) {
+    Objects.requireNonNull(type, "type");
     return ofState(JavaAndScala.asJava(type), state);
   }
 
@@ -305,6 +312,7 @@ public final class DurableEffects<M, E, S> {
    * timer: it is in an envelope until the command handler gets it.
    */
   public static <M> Behavior<M> around(Behavior<M> persistent) {
+    Objects.requireNonNull(persistent, "persistent");
     return OnceBehaviors.around(persistent);
   }
 }

@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -74,6 +76,9 @@ public final class EventCopy {
   public static <J extends CurrentPersistenceIdsQuery & CurrentEventsByPersistenceIdQuery>
       CompletionStage<Copied> run(
           ActorSystem<?> system, J from, Function<Object, Set<String>> tags) {
+    requireNonNull(system, "system");
+    requireNonNull(from, "from");
+    requireNonNull(tags, "tags");
     return ShardingAdmin.get(system).copyEvents(from, tags).thenApply(EventCopy::valueOf);
   }
 

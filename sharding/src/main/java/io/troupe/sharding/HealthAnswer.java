@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.List;
 
 /**
@@ -15,6 +17,7 @@ public record HealthAnswer(boolean isYes, List<String> reasons) {
 
   /** Returns a yes if there are no obstacles, and otherwise a no with these reasons. */
   public static HealthAnswer unless(List<String> obstacles) {
+    requireNonNull(obstacles, "obstacles");
     return new HealthAnswer(obstacles.isEmpty(), obstacles);
   }
 }

@@ -75,7 +75,8 @@ public final class Rehearsal {
    */
   public static Rehearsal of(CopySource source) {
     return new Rehearsal(
-        new RehearsalPlan(Objects.requireNonNull(source), Map.of(), Map.of(), Long.MAX_VALUE, 0));
+        new RehearsalPlan(
+            Objects.requireNonNull(source, "source"), Map.of(), Map.of(), Long.MAX_VALUE, 0));
   }
 
   /**
@@ -84,7 +85,7 @@ public final class Rehearsal {
    * @param behavior gets the entity's id, and makes a new behavior at each call, on any thread
    */
   public Rehearsal withType(String type, Function<String, ? extends Behavior<?>> behavior) {
-    return withPrefix(Objects.requireNonNull(type) + "|", behavior);
+    return withPrefix(Objects.requireNonNull(type, "type") + "|", behavior);
   }
 
   /**

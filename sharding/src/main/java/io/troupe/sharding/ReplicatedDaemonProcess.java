@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import io.troupe.sharding.internal.entity.daemon.DaemonsForScala;
 import java.util.Optional;
@@ -40,6 +42,7 @@ public final class ReplicatedDaemonProcess extends ShardedDaemonProcess {
 
   /** Returns the daemon processes of {@code system}. */
   public static ReplicatedDaemonProcess get(ActorSystem<?> system) {
+    requireNonNull(system, "system");
     return new ReplicatedDaemonProcess(system);
   }
 
@@ -59,6 +62,7 @@ public final class ReplicatedDaemonProcess extends ShardedDaemonProcess {
       int numberOfInstances,
       IntFunction<Behavior<T>> behaviorFactory,
       T stopMessage) {
+    requireNonNull(stopMessage, "stopMessage");
     init(
         messageClass,
         name,
@@ -101,6 +105,12 @@ public final class ReplicatedDaemonProcess extends ShardedDaemonProcess {
       ShardedDaemonProcessSettings settings,
       Optional<T> stopMessage,
       Optional<ShardAllocationStrategy> shardAllocationStrategy) {
+    requireNonNull(messageClass, "messageClass");
+    requireNonNull(name, "name");
+    requireNonNull(behaviorFactory, "behaviorFactory");
+    requireNonNull(settings, "settings");
+    requireNonNull(stopMessage, "stopMessage");
+    requireNonNull(shardAllocationStrategy, "shardAllocationStrategy");
     new DaemonProcess<>(
             messageClass,
             name,

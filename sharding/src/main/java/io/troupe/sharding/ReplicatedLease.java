@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.sharding.internal.node.lease.LeaseOwner;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -62,6 +64,10 @@ public final class ReplicatedLease extends Lease {
    */
   public static OptionalLong fencingToken(
       ClassicActorSystemProvider system, String leaseName, String configPath, String ownerName) {
+    requireNonNull(system, "system");
+    requireNonNull(leaseName, "leaseName");
+    requireNonNull(configPath, "configPath");
+    requireNonNull(ownerName, "ownerName");
     if (LeaseProvider.get(system).getLease(leaseName, configPath, ownerName)
         instanceof ReplicatedLease lease) {
       return lease.owner.token();

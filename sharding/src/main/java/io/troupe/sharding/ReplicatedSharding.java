@@ -59,6 +59,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    *     message names it
    */
   public static ReplicatedSharding get(ActorSystem<?> system) {
+    Objects.requireNonNull(system, "system");
     return Id.INSTANCE.apply(system);
   }
 
@@ -71,6 +72,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    */
   @Override
   public <M, E> ActorRef<E> init(Entity<M, E> entity) {
+    Objects.requireNonNull(entity, "entity");
     return regions.init(entity, Optional.empty());
   }
 
@@ -84,12 +86,15 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    *     this version of Pekko
    */
   public <M, E> ActorRef<E> init(Entity<M, E> entity, DurableEffects<M, ?, ?> effects) {
+    Objects.requireNonNull(entity, "entity");
+    Objects.requireNonNull(effects, "effects");
     return regions.init(entity, Optional.of(effects.declared()));
   }
 
   /** Does the same as {@link #init(Entity)}, for Pekko's Scala API. */
   public <M, E> ActorRef<E> init(
       org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity) {
+    Objects.requireNonNull(entity, "entity");
     return asScala().init(entity);
   }
 
@@ -97,6 +102,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
   public <M, E> ActorRef<E> init(
       org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity,
       DurableEffects<M, ?, ?> effects) {
+    Objects.requireNonNull(entity, "entity");
     return init(ShardingForScala.asJava(entity), effects);
   }
 
@@ -143,6 +149,8 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
       Function<Q, String> entityId,
       BiFunction<Q, ActorRef<R>, M> command,
       CallPolicy policy) {
+    Objects.requireNonNull(call, "call");
+    Objects.requireNonNull(policy, "policy");
     CallAsks.requireKeyToLast(call, policy, regions.keyRetention());
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(entityId, "entityId");
@@ -177,6 +185,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
       Function<Q, String> entityId,
       BiFunction<Q, ActorRef<R>, M> command,
       CallPolicy policy) {
+    Objects.requireNonNull(type, "type");
     serveAsk(call, JavaAndScala.asJava(type), entityId, command, policy);
   }
 
@@ -191,6 +200,8 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
       Function<Q, String> entityId,
       BiFunction<Q, ActorRef<R>, M> command,
       CallPolicy policy) {
+    Objects.requireNonNull(call, "call");
+    Objects.requireNonNull(policy, "policy");
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(entityId, "entityId");
     BiFunction<Q, String, EntityRef<M>> receiver =
@@ -209,6 +220,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
       Function<Q, String> entityId,
       BiFunction<Q, ActorRef<R>, M> command,
       CallPolicy policy) {
+    Objects.requireNonNull(type, "type");
     serveRead(call, JavaAndScala.asJava(type), entityId, command, policy);
   }
 
@@ -231,6 +243,8 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    * @throws IllegalArgumentException if the id is empty, or {@code TYPE|id} takes more than 1 KiB
    */
   public <M> EntityRef<M> entityRefOnce(EntityTypeKey<M> typeKey, String entityId) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
     return regions.entityRefOnce(typeKey, entityId, Optional.empty());
   }
 
@@ -256,12 +270,18 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    */
   public <M> EntityRef<M> entityRefOnce(
       EntityTypeKey<M> typeKey, String entityId, String key, CommandComparison comparison) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
+    Objects.requireNonNull(key, "key");
+    Objects.requireNonNull(comparison, "comparison");
     return regions.entityRefOnce(typeKey, entityId, Optional.of(comparison.with(key)));
   }
 
   /** Returns {@link #entityRefOnce(EntityTypeKey, String)} for Pekko's Scala API. */
   public <M> org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef<M> entityRefOnce(
       org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> typeKey, String entityId) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
     return JavaAndScala.asScala(entityRefOnce(JavaAndScala.asJava(typeKey), entityId));
   }
 
@@ -270,6 +290,9 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
       org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> typeKey,
       String entityId,
       String key) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
+    Objects.requireNonNull(key, "key");
     return JavaAndScala.asScala(entityRefOnce(JavaAndScala.asJava(typeKey), entityId, key));
   }
 
@@ -282,18 +305,26 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
       String entityId,
       String key,
       CommandComparison comparison) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
+    Objects.requireNonNull(key, "key");
+    Objects.requireNonNull(comparison, "comparison");
     return JavaAndScala.asScala(
         entityRefOnce(JavaAndScala.asJava(typeKey), entityId, key, comparison));
   }
 
   @Override
   public <M> EntityRef<M> entityRefFor(EntityTypeKey<M> typeKey, String entityId) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
     return regions.entityRefFor(typeKey, entityId, Optional.empty(), /* isUnderLease= */ false);
   }
 
   /** Returns {@link #entityRefFor(EntityTypeKey, String)} for Pekko's Scala API. */
   public <M> org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef<M> entityRefFor(
       org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> typeKey, String entityId) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
     return asScala().entityRefFor(typeKey, entityId);
   }
 
@@ -303,6 +334,9 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
   @Override
   public <M> EntityRef<M> entityRefFor(
       EntityTypeKey<M> typeKey, String entityId, String dataCenter) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
+    Objects.requireNonNull(dataCenter, "dataCenter");
     return regions.entityRefFor(
         typeKey, entityId, Optional.of(dataCenter), /* isUnderLease= */ false);
   }
@@ -319,6 +353,8 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    * @throws IllegalStateException if the type was not started on this node
    */
   public <M> EntityRef<M> entityRefUnderLease(EntityTypeKey<M> typeKey, String entityId) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
     return regions.entityRefFor(typeKey, entityId, Optional.empty(), /* isUnderLease= */ true);
   }
 
@@ -328,12 +364,15 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    */
   public <M> org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef<M> entityRefUnderLease(
       org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> typeKey, String entityId) {
+    Objects.requireNonNull(typeKey, "typeKey");
+    Objects.requireNonNull(entityId, "entityId");
     return JavaAndScala.asScala(entityRefUnderLease(JavaAndScala.asJava(typeKey), entityId));
   }
 
   /** Returns one of Pekko's strategies. Troupe ignores allocation strategies. */
   @Override
   public ShardAllocationStrategy defaultShardAllocationStrategy(ClusterShardingSettings settings) {
+    Objects.requireNonNull(settings, "settings");
     return regions.differences().defaultStrategy();
   }
 

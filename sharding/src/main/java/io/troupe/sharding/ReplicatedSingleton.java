@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.sharding.internal.entity.daemon.StartedSingletons;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -33,6 +35,7 @@ public final class ReplicatedSingleton extends ClusterSingleton {
 
   /** Returns the singletons of {@code system}. */
   public static ReplicatedSingleton get(ActorSystem<?> system) {
+    requireNonNull(system, "system");
     return new ReplicatedSingleton(system);
   }
 
@@ -46,6 +49,7 @@ public final class ReplicatedSingleton extends ClusterSingleton {
    */
   @Override
   public <M> ActorRef<M> init(SingletonActor<M> singleton) {
+    requireNonNull(singleton, "singleton");
     return StartedSingletons.get(system).init(singleton);
   }
 }

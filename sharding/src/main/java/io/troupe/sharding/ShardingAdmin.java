@@ -95,6 +95,7 @@ public final class ShardingAdmin implements Extension {
    * @throws io.troupe.actors.TroupeConfigurationException if a setting is missing or wrong
    */
   public static ShardingAdmin get(ActorSystem<?> system) {
+    Objects.requireNonNull(system, "system");
     return ID.apply(system);
   }
 
@@ -106,7 +107,8 @@ public final class ShardingAdmin implements Extension {
    * @param calls runs at once. Only the calls that it makes on this thread get the name
    */
   public <T> T onBehalfOf(String name, Supplier<T> calls) {
-    return Requester.ofApplication(Objects.requireNonNull(name)).run(calls);
+    Objects.requireNonNull(calls, "calls");
+    return Requester.ofApplication(Objects.requireNonNull(name, "name")).run(calls);
   }
 
   /**
@@ -182,7 +184,7 @@ public final class ShardingAdmin implements Extension {
    *     not certain
    */
   public CompletionStage<HealthAnswer> canStop(NodeId node) {
-    return members.canStop(Objects.requireNonNull(node));
+    return members.canStop(Objects.requireNonNull(node, "node"));
   }
 
   /**
@@ -193,7 +195,7 @@ public final class ShardingAdmin implements Extension {
    * @return the placement at the time of the decision
    */
   public CompletionStage<AdminResult<Placement>> drain(NodeId node) {
-    return members.drain(Objects.requireNonNull(node));
+    return members.drain(Objects.requireNonNull(node, "node"));
   }
 
   /**
@@ -202,7 +204,7 @@ public final class ShardingAdmin implements Extension {
    * @return the placement at the time of the decision
    */
   public CompletionStage<AdminResult<Placement>> admit(NodeId node) {
-    return members.admit(Objects.requireNonNull(node));
+    return members.admit(Objects.requireNonNull(node, "node"));
   }
 
   /**
@@ -214,7 +216,7 @@ public final class ShardingAdmin implements Extension {
    * @return the placement at the time of the decision
    */
   public CompletionStage<AdminResult<Placement>> admitOldCopy(NodeId node) {
-    return members.admitOldCopy(Objects.requireNonNull(node));
+    return members.admitOldCopy(Objects.requireNonNull(node, "node"));
   }
 
   /**
@@ -246,7 +248,7 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Placement>> setReplicas(
       int replicas, Consumer<Progress> progress) {
-    return members.setReplicas(replicas, Objects.requireNonNull(progress));
+    return members.setReplicas(replicas, Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -266,7 +268,7 @@ public final class ShardingAdmin implements Extension {
    * crash, is passed over. The log then has a warning, and so has a step of the progress.
    *
    * @param source such as {@code file:///var/backups}; only this node reads it
-   * @return the backup that was restored
+   * @return the backup that was restored, with the records and bytes of its whole chain
    */
   public CompletionStage<AdminResult<Backup>> restore(URI source, Consumer<Progress> progress) {
     return restore(source, BackupChoice.newest(), progress);
@@ -279,18 +281,22 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Backup>> restore(
       URI source, String id, Consumer<Progress> progress) {
-    return restore(source, BackupChoice.withId(Objects.requireNonNull(id)), progress);
+    return restore(source, BackupChoice.withId(Objects.requireNonNull(id, "id")), progress);
   }
 
   /** Restores as {@link #restore(URI, Consumer)} does, but to the last backup before a time. */
   public CompletionStage<AdminResult<Backup>> restore(
       URI source, Instant before, Consumer<Progress> progress) {
-    return restore(source, BackupChoice.lastBefore(Objects.requireNonNull(before)), progress);
+    return restore(
+        source, BackupChoice.lastBefore(Objects.requireNonNull(before, "before")), progress);
   }
 
   private CompletionStage<AdminResult<Backup>> restore(
       URI source, BackupChoice choice, Consumer<Progress> progress) {
-    return data.restore(Objects.requireNonNull(source), choice, Objects.requireNonNull(progress));
+    return data.restore(
+        Objects.requireNonNull(source, "source"),
+        choice,
+        Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -304,7 +310,7 @@ public final class ShardingAdmin implements Extension {
    *     they have ended
    */
   public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
-    return members.replace(Objects.requireNonNull(node));
+    return members.replace(Objects.requireNonNull(node, "node"));
   }
 
   /**
@@ -325,6 +331,7 @@ public final class ShardingAdmin implements Extension {
    * @return the groups that had no majority and whose replica on this node was changed
    */
   public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {
+    Objects.requireNonNull(survivors, "survivors");
     return members.recover(List.copyOf(survivors));
   }
 
@@ -335,7 +342,8 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Rehearsal.Result>> rehearse(
       Rehearsal rehearsal, Consumer<Progress> progress) {
-    return data.rehearse(rehearsal.plan(), Objects.requireNonNull(progress));
+    Objects.requireNonNull(rehearsal, "rehearsal");
+    return data.rehearse(rehearsal.plan(), Objects.requireNonNull(progress, "progress"));
   }
 
   /** Returns the state of the migration, as this node knows it. Completes once this node knows. */
@@ -360,8 +368,10 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Migration>> startMigration(
       Collection<String> tags, Set<Migration.Option> options, Consumer<Progress> progress) {
+    Objects.requireNonNull(tags, "tags");
+    Objects.requireNonNull(options, "options");
     return migration.start(
-        List.copyOf(tags), Set.copyOf(options), Objects.requireNonNull(progress));
+        List.copyOf(tags), Set.copyOf(options), Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -371,7 +381,7 @@ public final class ShardingAdmin implements Extension {
    * Migration#isVerified}.
    */
   public CompletionStage<AdminResult<Migration>> verifyMigration(Consumer<Progress> progress) {
-    return migration.verify(Objects.requireNonNull(progress));
+    return migration.verify(Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -391,8 +401,10 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Migration>> cutOver(
       Set<Migration.Option> options, Set<String> leftWorkers, Consumer<Progress> progress) {
+    Objects.requireNonNull(options, "options");
+    Objects.requireNonNull(leftWorkers, "leftWorkers");
     return migration.cutOver(
-        Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress));
+        Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -409,8 +421,10 @@ public final class ShardingAdmin implements Extension {
   /** Does the same, and leaves some workers of projections with Troupe's offsets. */
   public CompletionStage<AdminResult<Migration>> rollBack(
       Set<Migration.Option> options, Set<String> leftWorkers, Consumer<Progress> progress) {
+    Objects.requireNonNull(options, "options");
+    Objects.requireNonNull(leftWorkers, "leftWorkers");
     return migration.rollBack(
-        Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress));
+        Set.copyOf(options), Set.copyOf(leftWorkers), Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -418,6 +432,7 @@ public final class ShardingAdmin implements Extension {
    * follow.
    */
   public CompletionStage<AdminResult<Migration>> completeMigration(Set<Migration.Option> options) {
+    Objects.requireNonNull(options, "options");
     return migration.complete(Set.copyOf(options));
   }
 
@@ -436,7 +451,10 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Backup>> backup(
       URI target, boolean full, Consumer<Progress> progress) {
-    return data.backup(Objects.requireNonNull(target), full, Objects.requireNonNull(progress));
+    return data.backup(
+        Objects.requireNonNull(target, "target"),
+        full,
+        Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -446,6 +464,7 @@ public final class ShardingAdmin implements Extension {
    * or copy at a time.
    */
   public CompletionStage<AdminResult<Copied>> export(Path file, Consumer<Progress> progress) {
+    Objects.requireNonNull(file, "file");
     return data.export(file, Scope.ALL, progress);
   }
 
@@ -456,6 +475,8 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Copied>> export(
       Path file, String type, Consumer<Progress> progress) {
+    Objects.requireNonNull(file, "file");
+    Objects.requireNonNull(type, "type");
     return data.export(file, Scope.ofType(type), progress);
   }
 
@@ -465,6 +486,9 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Copied>> export(
       Path file, String type, String entityId, Consumer<Progress> progress) {
+    Objects.requireNonNull(file, "file");
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(entityId, "entityId");
     return data.export(file, Scope.ofEntity(type, entityId), progress);
   }
 
@@ -474,7 +498,8 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Copied>> exportByPrefix(
       Path file, String prefix, Consumer<Progress> progress) {
-    return data.export(file, Scope.ofPrefix(Objects.requireNonNull(prefix)), progress);
+    Objects.requireNonNull(file, "file");
+    return data.export(file, Scope.ofPrefix(Objects.requireNonNull(prefix, "prefix")), progress);
   }
 
   /**
@@ -486,6 +511,7 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<ExportedTables>> exportTables(
       Path directory, Consumer<Progress> progress) {
+    Objects.requireNonNull(directory, "directory");
     return data.exportTables(directory, Scope.ALL, progress);
   }
 
@@ -495,6 +521,8 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<ExportedTables>> exportTables(
       Path directory, String type, Consumer<Progress> progress) {
+    Objects.requireNonNull(directory, "directory");
+    Objects.requireNonNull(type, "type");
     return data.exportTables(directory, Scope.ofType(type), progress);
   }
 
@@ -504,6 +532,9 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<ExportedTables>> exportTables(
       Path directory, String type, String entityId, Consumer<Progress> progress) {
+    Objects.requireNonNull(directory, "directory");
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(entityId, "entityId");
     return data.exportTables(directory, Scope.ofEntity(type, entityId), progress);
   }
 
@@ -513,7 +544,9 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<ExportedTables>> exportTablesByPrefix(
       Path directory, String prefix, Consumer<Progress> progress) {
-    return data.exportTables(directory, Scope.ofPrefix(Objects.requireNonNull(prefix)), progress);
+    Objects.requireNonNull(directory, "directory");
+    return data.exportTables(
+        directory, Scope.ofPrefix(Objects.requireNonNull(prefix, "prefix")), progress);
   }
 
   /**
@@ -528,6 +561,7 @@ public final class ShardingAdmin implements Extension {
    * {@link #allowingCalls}.
    */
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
+    Objects.requireNonNull(file, "file");
     return data.importFrom(file, importedCalls, progress);
   }
 
@@ -551,7 +585,8 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Copied>> copyFrom(
       CopySource source, Consumer<Progress> progress) {
-    return data.copyFrom(Objects.requireNonNull(source), Objects.requireNonNull(progress));
+    return data.copyFrom(
+        Objects.requireNonNull(source, "source"), Objects.requireNonNull(progress, "progress"));
   }
 
   /** Serves {@link EventCopy}. */
@@ -569,7 +604,7 @@ public final class ShardingAdmin implements Extension {
    * @param journal a plugin id, such as {@code jdbc-journal}
    */
   public CompletionStage<SortedMap<String, Offset>> offsetsOfCopy(String journal) {
-    return data.offsetsOfCopy(Objects.requireNonNull(journal));
+    return data.offsetsOfCopy(Objects.requireNonNull(journal, "journal"));
   }
 
   /**
@@ -584,7 +619,10 @@ public final class ShardingAdmin implements Extension {
   public CompletionStage<Offset> offsetAfterCopy(
       String entityType, int minSlice, int maxSlice, TimestampOffset reached) {
     return data.offsetAfterCopy(
-        Objects.requireNonNull(entityType), minSlice, maxSlice, Objects.requireNonNull(reached));
+        Objects.requireNonNull(entityType, "entityType"),
+        minSlice,
+        maxSlice,
+        Objects.requireNonNull(reached, "reached"));
   }
 
   /**
@@ -621,6 +659,10 @@ public final class ShardingAdmin implements Extension {
       Optional<String> stateStore,
       boolean leaveSendsAndTimers,
       Consumer<Progress> progress) {
+    Objects.requireNonNull(journal, "journal");
+    Objects.requireNonNull(snapshotStore, "snapshotStore");
+    Objects.requireNonNull(stateStore, "stateStore");
+    Objects.requireNonNull(progress, "progress");
     CopySource plugins = CopySource.empty();
     plugins = journal.map(plugins::withJournal).orElse(plugins);
     plugins = snapshotStore.map(plugins::withSnapshotStore).orElse(plugins);
@@ -637,7 +679,8 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Copied>> copyTo(
       CopySource plugins, boolean leaveSendsAndTimers, Consumer<Progress> progress) {
-    return data.copyTo(Objects.requireNonNull(plugins), leaveSendsAndTimers, progress);
+    Objects.requireNonNull(progress, "progress");
+    return data.copyTo(Objects.requireNonNull(plugins, "plugins"), leaveSendsAndTimers, progress);
   }
 
   /**
@@ -645,7 +688,8 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<List<NodeId>>> erase(
       String type, String entityId, Consumer<Progress> progress) {
-    return erase(type, entityId, List.of(Objects.requireNonNull(type) + "|" + entityId), progress);
+    return erase(
+        type, entityId, List.of(Objects.requireNonNull(type, "type") + "|" + entityId), progress);
   }
 
   /**
@@ -660,11 +704,12 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<List<NodeId>>> erase(
       String type, String entityId, List<String> persistenceIds, Consumer<Progress> progress) {
+    Objects.requireNonNull(persistenceIds, "persistenceIds");
     return data.erase(
-        Objects.requireNonNull(type),
-        Objects.requireNonNull(entityId),
+        Objects.requireNonNull(type, "type"),
+        Objects.requireNonNull(entityId, "entityId"),
         List.copyOf(persistenceIds),
-        Objects.requireNonNull(progress));
+        Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -674,8 +719,13 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Mend.Plan>> planMend(
       Mend mend, Collection<String> entityIds, Consumer<Progress> progress) {
+    Objects.requireNonNull(mend, "mend");
+    Objects.requireNonNull(entityIds, "entityIds");
     return data.planMend(
-        mend.type(), mend.request(), List.copyOf(entityIds), Objects.requireNonNull(progress));
+        mend.type(),
+        mend.request(),
+        List.copyOf(entityIds),
+        Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -690,12 +740,14 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Mend.Result>> mend(
       Mend mend, Map<String, String> versions, Consumer<Progress> progress) {
+    Objects.requireNonNull(mend, "mend");
+    Objects.requireNonNull(versions, "versions");
     return data.mend(
         mend.type(),
         mend.request(),
         Map.copyOf(versions),
         mend.isEvenIfWritten(),
-        Objects.requireNonNull(progress));
+        Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -710,9 +762,9 @@ public final class ShardingAdmin implements Extension {
   public CompletionStage<AdminResult<Mend.Findings>> findFailing(
       String type, Optional<String> after, Consumer<Progress> progress) {
     return data.findFailing(
-        Objects.requireNonNull(type),
-        Objects.requireNonNull(after),
-        Objects.requireNonNull(progress));
+        Objects.requireNonNull(type, "type"),
+        Objects.requireNonNull(after, "after"),
+        Objects.requireNonNull(progress, "progress"));
   }
 
   /**
@@ -726,9 +778,9 @@ public final class ShardingAdmin implements Extension {
   public CompletionStage<AdminResult<Done>> leaveOutOfView(
       String view, String type, String entityId) {
     return data.leaveOutOfView(
-        Objects.requireNonNull(view),
-        Objects.requireNonNull(type),
-        Objects.requireNonNull(entityId));
+        Objects.requireNonNull(view, "view"),
+        Objects.requireNonNull(type, "type"),
+        Objects.requireNonNull(entityId, "entityId"));
   }
 
   /**
@@ -747,7 +799,7 @@ public final class ShardingAdmin implements Extension {
   public CompletionStage<AdminResult<Done>> dropDelivery(
       String type, String entityId, long number) {
     return data.dropDelivery(
-        Objects.requireNonNull(type), Objects.requireNonNull(entityId), number);
+        Objects.requireNonNull(type, "type"), Objects.requireNonNull(entityId, "entityId"), number);
   }
 
   /**
@@ -759,6 +811,7 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<List<DeliveryName>>> dropDeliveries(
       Collection<DeliveryName> names) {
+    Objects.requireNonNull(names, "names");
     return data.dropDeliveries(List.copyOf(names));
   }
 
@@ -774,6 +827,7 @@ public final class ShardingAdmin implements Extension {
    * @param kind a {@link DurableCall#name}. Refused if no node serves it and no call of it waits
    */
   public CompletionStage<AdminResult<Done>> pauseCalls(String kind) {
+    Objects.requireNonNull(kind, "kind");
     return data.pauseCalls(Optional.of(kind), /* resumes= */ false);
   }
 
@@ -784,6 +838,7 @@ public final class ShardingAdmin implements Extension {
 
   /** Ends the {@linkplain #pauseCalls pause} of one kind of call, also while all others pause. */
   public CompletionStage<AdminResult<Done>> resumeCalls(String kind) {
+    Objects.requireNonNull(kind, "kind");
     return data.pauseCalls(Optional.of(kind), /* resumes= */ true);
   }
 
@@ -817,6 +872,7 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<List<DeliveryName>>> retryCalls(
       Collection<DeliveryName> names) {
+    Objects.requireNonNull(names, "names");
     return data.retryCalls(List.copyOf(names));
   }
 
@@ -827,7 +883,7 @@ public final class ShardingAdmin implements Extension {
    * @return how many are due now
    */
   public CompletionStage<AdminResult<Long>> retryCalls(String kind) {
-    return data.retryCalls(Objects.requireNonNull(kind));
+    return data.retryCalls(Objects.requireNonNull(kind, "kind"));
   }
 
   /**
@@ -839,6 +895,7 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<List<DeliveryName>>> failCalls(
       Collection<DeliveryName> names) {
+    Objects.requireNonNull(names, "names");
     return data.failCalls(List.copyOf(names));
   }
 }

@@ -1,6 +1,7 @@
 package io.troupe.sharding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.Rack;
@@ -73,6 +74,7 @@ public final class TableAllocationStrategy
    *     a valid weight
    */
   public static TableAllocationStrategy of(ActorSystem<?> system) {
+    requireNonNull(system, "system");
     return of(system, system.settings().config().getInt("pekko.cluster.sharding.number-of-shards"));
   }
 
@@ -82,6 +84,7 @@ public final class TableAllocationStrategy
    * @throws IllegalArgumentException as {@link #of(ActorSystem)}
    */
   public static TableAllocationStrategy of(ActorSystem<?> system, int shards) {
+    requireNonNull(system, "system");
     if (shards < 1) {
       throw new IllegalArgumentException("the number of shards must be at least 1, not " + shards);
     }

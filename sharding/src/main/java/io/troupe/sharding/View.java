@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.base.ViewLimits;
 import io.troupe.sharding.internal.node.plugins.journal.Names;
@@ -87,6 +89,8 @@ public final class View<V> {
    */
   @SuppressWarnings("unchecked") // Scala's classOf[Long] is the primitive class
   public static <V> View<V> of(String name, Class<V> valueClass) {
+    requireNonNull(name, "name");
+    requireNonNull(valueClass, "valueClass");
     if (!NAME.matcher(name).matches()) {
       throw Names.refused(
           "view",

@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.sharding.internal.base.KeyParts;
 import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.base.ViewLimits;
@@ -62,6 +64,7 @@ public record ViewKey(List<Object> parts) implements Comparable<ViewKey> {
 
   /** Returns the key with these parts, or throws as the constructor does. */
   public static ViewKey of(Object... parts) {
+    requireNonNull(parts, "parts");
     return new ViewKey(Arrays.asList(parts));
   }
 

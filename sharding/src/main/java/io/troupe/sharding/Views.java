@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.base.ViewLimits;
@@ -29,8 +31,8 @@ import org.apache.pekko.stream.javadsl.Source;
  *
  * <p>A page reflects every write that was acknowledged before the call. It is not one moment of all
  * shards, and a row whose key changes between two pages may be missed or seen twice. Each page asks
- * all shards, and fails if one has had no majority for {@code troupe.sharding.hold-timeout}.
- * Results complete on threads that may be blocked. Thread-safe.
+ * all shards, and fails if one has had no majority, or the store has been closed, for {@code
+ * troupe.sharding.hold-timeout}. Results complete on threads that may be blocked. Thread-safe.
  */
 public final class Views {
 
@@ -46,6 +48,7 @@ public final class Views {
 
   /** Returns the views of {@code system}, and starts this node's shards if need be. */
   public static Views get(ActorSystem<?> system) {
+    requireNonNull(system, "system");
     return new Views(system);
   }
 
@@ -58,6 +61,7 @@ public final class Views {
    * @throws IllegalArgumentException if the view was declared with another class of values
    */
   public <V> CompletionStage<ViewPage<V>> read(ViewQuery<V> query) {
+    requireNonNull(query, "query");
     View<V> view = query.view();
     return plugins
         .forCaller(views.reads().rows(ViewNames.of(view), views.typesOf(view), query.request()))
@@ -96,6 +100,7 @@ public final class Views {
    * meanwhile may be missed, or be counted twice. Otherwise as {@link #read}.
    */
   public CompletionStage<Long> count(ViewQuery<?> query) {
+    requireNonNull(query, "query");
     View<?> view = query.view();
     return plugins.forCaller(
         views.reads().count(ViewNames.of(view), views.typesOf(view), query.request()));
@@ -103,6 +108,7 @@ public final class Views {
 
   /** Reads all rows of a query, page by page as they are wanted. Otherwise as {@link #read}. */
   public <V> Source<ViewRow<V>, NotUsed> stream(ViewQuery<V> query) {
+    requireNonNull(query, "query");
     views.typesOf(query.view());
     return pages(cursor -> read(cursor.map(query::after).orElse(query)), ViewPage::next)
         .mapConcat(ViewPage::rows);
@@ -116,6 +122,8 @@ public final class Views {
    * @param progress gets a report about once a second while the view is being built
    */
   public CompletionStage<Done> whenReady(View<?> view, Consumer<Progress> progress) {
+    requireNonNull(view, "view");
+    requireNonNull(progress, "progress");
     return plugins.forCaller(
         views.reads().whenReady(ViewNames.of(view), views.typesOf(view), progress));
   }
@@ -132,6 +140,8 @@ public final class Views {
    */
   public CompletionStage<EntityPage> entities(
       EntityTypeKey<?> type, int limit, Optional<String> after) {
+    requireNonNull(type, "type");
+    requireNonNull(after, "after");
     return plugins.forCaller(views.reads().entities(type.name(), limit, after));
   }
 
@@ -140,6 +150,7 @@ public final class Views {
       org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<?> type,
       int limit,
       Optional<String> after) {
+    requireNonNull(type, "type");
     return entities(JavaAndScala.asJava(type), limit, after);
   }
 
@@ -148,6 +159,7 @@ public final class Views {
    * wanted.
    */
   public Source<String, NotUsed> entities(EntityTypeKey<?> type) {
+    requireNonNull(type, "type");
     return pages(cursor -> entities(type, ViewLimits.MAX_PAGE, cursor), EntityPage::next)
         .mapConcat(EntityPage::ids);
   }
@@ -155,6 +167,7 @@ public final class Views {
   /** Does the same as {@link #entities(EntityTypeKey)}, for Pekko's Scala API. */
   public Source<String, NotUsed> entities(
       org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<?> type) {
+    requireNonNull(type, "type");
     return entities(JavaAndScala.asJava(type));
   }
 

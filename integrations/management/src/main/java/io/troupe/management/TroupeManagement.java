@@ -1,5 +1,7 @@
 package io.troupe.management;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.management.internal.node.ManagementNode;
 import io.troupe.management.internal.server.BoundedServer;
 import java.net.InetSocketAddress;
@@ -24,6 +26,7 @@ public final class TroupeManagement {
    * @throws io.troupe.actors.TroupeConfigurationException if a setting is wrong
    */
   public static TroupeManagement get(ActorSystem<?> system) {
+    requireNonNull(system, "system");
     return new TroupeManagement(ManagementNode.get(system));
   }
 

@@ -87,6 +87,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public void write(C command, Consumer<Outcome<R>> done) {
+    requireNonNull(command, "command");
     Bytes encoded = Bytes.wrap(group.commands().encode(command));
     Optional<Caller<Outcome<R>>> caller = callers.admit(encoded, done);
     if (caller.isPresent()) {
@@ -102,6 +103,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public CompletionStage<Outcome<R>> read(Q query) {
+    requireNonNull(query, "query");
     CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
     read(query, 0, result::complete);
     return result;
@@ -109,6 +111,8 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public CompletionStage<Outcome<R>> read(Q query, Duration maxAge) {
+    requireNonNull(query, "query");
+    requireNonNull(maxAge, "maxAge");
     CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
     read(query, maxAge.toNanos(), result::complete);
     return result;
@@ -117,11 +121,12 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   @Override
   public <T> void read(
       Q query, ActorRef<T> replyTo, Function<? super Outcome<R>, ? extends T> adapt) {
-    read(query, 0, Replies.to(replyTo, adapt));
+    read(requireNonNull(query, "query"), 0, Replies.to(replyTo, adapt));
   }
 
   @Override
   public CompletionStage<Outcome<R>> readLocal(Q query) {
+    requireNonNull(query, "query");
     return readStale(query, false);
   }
 
@@ -260,11 +265,14 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public CompletionStage<Members> changeMembers(Collection<NodeId> voters) {
+    requireNonNull(voters, "voters");
     return change(Members.of(voters).voters(), Optional.empty(), List.of());
   }
 
   @Override
   public CompletionStage<Members> changeMembers(Collection<NodeId> from, Collection<NodeId> to) {
+    requireNonNull(from, "from");
+    requireNonNull(to, "to");
     List<NodeId> before = Members.of(from).voters();
     List<NodeId> voters = Members.of(to).voters();
     if (!before.equals(voters)) {
@@ -299,6 +307,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public CompletionStage<Members> renewMember(NodeId lost) {
+    requireNonNull(lost, "lost");
     return change(List.of(), Optional.of(lost), List.of());
   }
 

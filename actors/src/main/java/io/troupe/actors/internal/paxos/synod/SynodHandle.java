@@ -1,5 +1,7 @@
 package io.troupe.actors.internal.paxos.synod;
 
+import static java.util.Objects.requireNonNull;
+
 import io.troupe.actors.Decision;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.Synod;
@@ -54,7 +56,7 @@ public final class SynodHandle<V> implements Synod<V> {
   }
 
   private void propose(V value, Consumer<Decision<V>> done) {
-    Bytes encoded = Bytes.wrap(spec.values().encode(value));
+    Bytes encoded = Bytes.wrap(spec.values().encode(requireNonNull(value, "value")));
     callers
         .admit(encoded, done)
         .map(caller -> new ProposerActor.Propose(encoded, waiting(caller), surroundings.nanoTime()))
