@@ -44,7 +44,7 @@ public final class DataDirectory implements AutoCloseable {
           "System Volume Information",
           "$RECYCLE.BIN");
 
-  /** What a crash during the first {@link #open} can leave. */
+  /** The files that a crash during the first {@link #open} can leave. */
   private static final Pattern LEFTOVER = Pattern.compile("(identity|new)([.]\\w+)?[.]tmp");
 
   private final Path path;

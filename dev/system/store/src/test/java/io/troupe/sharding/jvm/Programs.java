@@ -25,7 +25,7 @@ import org.apache.pekko.pattern.PromiseActorRef;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Promise;
 
-/** What the JVMs of {@link StrictJvmTest} run. Each prints its result or its failure, and exits. */
+/** The programs of {@link StrictJvmTest}. Each prints its result or its failure, and exits. */
 final class Programs {
   private Programs() {}
 
