@@ -1,9 +1,13 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.base.pekko.DaemonContexts;
+import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import io.troupe.sharding.internal.entity.daemon.DaemonsForScala;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
@@ -110,6 +114,58 @@ public final class ReplicatedDaemonProcess extends ShardedDaemonProcess {
             stopMessage,
             shardAllocationStrategy)
         .start(system);
+  }
+
+  /** Implements a method of Pekko 2, as the form with all parameters does. */
+  public <T> ActorRef<?> initWithContext(
+      Class<T> messageClass, String name, int numberOfInstances, Function<?, ?> behaviorFactory) {
+    return initWithContext(
+        messageClass, name, numberOfInstances, behaviorFactory, defaults(), Optional.empty());
+  }
+
+  /** Implements a method of Pekko 2, as the form with all parameters does. */
+  public <T> ActorRef<?> initWithContext(
+      Class<T> messageClass,
+      String name,
+      int numberOfInstances,
+      Function<?, ?> behaviorFactory,
+      ShardedDaemonProcessSettings settings,
+      Optional<T> stopMessage) {
+    return initWithContext(
+        messageClass,
+        name,
+        numberOfInstances,
+        behaviorFactory,
+        settings,
+        stopMessage,
+        Optional.empty());
+  }
+
+  /**
+   * Implements a method of Pekko 2, whose declaration gives a caller the exact types. The number of
+   * workers is fixed: the returned actor answers {@code GetNumberOfProcesses}, and answers {@code
+   * ChangeNumberOfProcesses} to another number with an error.
+   *
+   * @throws UnsupportedOperationException on Pekko 1
+   */
+  public <T> ActorRef<?> initWithContext(
+      Class<T> messageClass,
+      String name,
+      int numberOfInstances,
+      Function<?, ?> behaviorFactory,
+      ShardedDaemonProcessSettings settings,
+      Optional<T> stopMessage,
+      Optional<ShardAllocationStrategy> shardAllocationStrategy) {
+    StoreContract.DAEMON_CONTEXTS.require(system.classicSystem());
+    init(
+        messageClass,
+        name,
+        numberOfInstances,
+        DaemonContexts.byNumber(behaviorFactory, name, numberOfInstances),
+        settings,
+        stopMessage,
+        shardAllocationStrategy);
+    return DaemonContexts.startAnswers(system, name, numberOfInstances);
   }
 
   /**

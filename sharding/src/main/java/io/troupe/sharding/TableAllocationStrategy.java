@@ -43,8 +43,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * <p>A node declares its weight by a role of the Pekko Cluster, from {@code weight-1}, which is the
  * default, to {@code weight-100}.
  */
-public final class TableAllocationStrategy
-    extends ShardCoordinator.AbstractShardAllocationStrategy {
+public final class TableAllocationStrategy implements ShardCoordinator.ShardAllocationStrategy {
   private static final String WEIGHT = "weight-";
 
   /** The shards are divided by this number to give the most that move at a time. */
@@ -93,8 +92,10 @@ public final class TableAllocationStrategy
   /** Called by Pekko's coordinator to place a shard that is not allocated. */
   @Override
   public Future<ActorRef> allocateShard(
-      ActorRef requester, String shardId, Map<ActorRef, IndexedSeq<String>> current) {
-    Regions regions = new Regions(current);
+      ActorRef requester,
+      String shardId,
+      scala.collection.immutable.Map<ActorRef, IndexedSeq<String>> current) {
+    Regions regions = new Regions(CollectionConverters.asJava(current));
     return Futures.successful(
         regions.byNode.isEmpty()
             ? requester
@@ -105,20 +106,27 @@ public final class TableAllocationStrategy
    * Called by Pekko's coordinator periodically. Returns the shards to hand off, so that they move.
    */
   @Override
-  public Future<Set<String>> rebalance(
-      Map<ActorRef, IndexedSeq<String>> current, Set<String> inProgress) {
-    Regions regions = new Regions(current);
-    if (!inProgress.isEmpty() || regions.byNode.isEmpty() || !isQuiet()) {
-      return Futures.successful(Set.of());
+  public Future<scala.collection.immutable.Set<String>> rebalance(
+      scala.collection.immutable.Map<ActorRef, IndexedSeq<String>> current,
+      scala.collection.immutable.Set<String> inProgress) {
+    Set<String> moves =
+        inProgress.isEmpty()
+            ? movesIn(new Regions(CollectionConverters.asJava(current)))
+            : Set.of();
+    return Futures.successful(CollectionConverters.asScala(moves).toSet());
+  }
+
+  private Set<String> movesIn(Regions regions) {
+    if (regions.byNode.isEmpty() || !isQuiet()) {
+      return Set.of();
     }
     WishedPlaces wished = plan(regions);
-    return Futures.successful(
-        regions.held.entrySet().stream()
-            .flatMap(entry ->
-                entry.getValue().stream().filter(id -> !wished.of(id).equals(entry.getKey())))
-            .sorted()
-            .limit(Math.max(1, shards / PARTS))
-            .collect(Collectors.toSet()));
+    return regions.held.entrySet().stream()
+        .flatMap(
+            entry -> entry.getValue().stream().filter(id -> !wished.of(id).equals(entry.getKey())))
+        .sorted()
+        .limit(Math.max(1, shards / PARTS))
+        .collect(Collectors.toSet());
   }
 
   /** Many shards are allocated one after the other when a cluster starts. */

@@ -10,6 +10,7 @@ import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.GuardedReplay;
 import io.troupe.persistence.plugin.Interception;
+import io.troupe.persistence.plugin.PortableJournal;
 import io.troupe.persistence.plugin.Recoveries;
 import io.troupe.persistence.plugin.ReferenceCounts;
 import io.troupe.persistence.store.EventStore;
@@ -32,7 +33,6 @@ import org.apache.pekko.annotation.InternalApi;
 import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 
@@ -45,7 +45,7 @@ import scala.concurrent.Future;
  * {@link io.troupe.persistence.JournalException.Overloaded} or {@link
  * io.troupe.persistence.JournalException.NotContiguous}: then it was not.
  */
-public final class LeveldbJournal extends AsyncWriteJournal {
+public final class LeveldbJournal extends PortableJournal {
   private static final String PATH = "troupe.persistence.leveldb.journal";
   private static final Future<Boolean> NOTHING_WRITTEN = Futures.successful(true);
 
@@ -229,7 +229,7 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
+  protected Future<Iterable<Optional<Exception>>> writeEvents(Iterable<AtomicWrite> writes) {
     try {
       List<Optional<Exception>> rejections = new ArrayList<>();
       return write(writes, rejections).map(done -> rejections, ExecutionContext.parasitic$.MODULE$);
@@ -255,12 +255,12 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
+  protected Future<Void> deleteEvents(String persistenceId, long toSequenceNr) {
     return attempt(() -> lease.value().delete(persistenceId, toSequenceNr));
   }
 
   @Override
-  public Future<Void> doAsyncReplayMessages(
+  protected Future<Void> replayEvents(
       String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
     return attempt(() ->
         lease
@@ -275,7 +275,7 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long from) {
+  protected Future<Long> readHighestSequenceNr(String persistenceId, long from) {
     try {
       EventStore store = lease.value();
       return store.pending().map(durable -> store.highestNr(persistenceId), reads);

@@ -6,6 +6,7 @@ import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.Printable;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Interception;
+import io.troupe.persistence.plugin.PortableSnapshotStore;
 import io.troupe.persistence.plugin.ReferenceCounts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import org.apache.pekko.dispatch.Futures;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
-import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
@@ -28,7 +28,7 @@ import scala.concurrent.Future;
  * deleted. If the newest snapshot that matches is damaged, loading fails and names the file: a
  * recovery from an older snapshot, or from none, could miss deleted events in silence.
  */
-public final class DurableSnapshotStore extends SnapshotStore {
+public final class DurableSnapshotStore extends PortableSnapshotStore {
   private static final ReferenceCounts<Path, SnapshotDirectory> OPEN = new ReferenceCounts<>();
 
   private final ReferenceCounts.Lease<Path, SnapshotDirectory> lease;
@@ -62,7 +62,7 @@ public final class DurableSnapshotStore extends SnapshotStore {
   }
 
   @Override
-  public Future<Optional<SelectedSnapshot>> doLoadAsync(
+  protected Future<Optional<SelectedSnapshot>> loadSnapshot(
       String persistenceId, SnapshotSelectionCriteria criteria) {
     return Futures.future(() -> load(persistenceId, criteria), io);
   }
@@ -86,7 +86,7 @@ public final class DurableSnapshotStore extends SnapshotStore {
   }
 
   @Override
-  public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
+  protected Future<Void> saveSnapshot(SnapshotMetadata metadata, Object snapshot) {
     return run(() -> {
       Path file =
           files.fileFor(metadata.persistenceId(), metadata.sequenceNr(), metadata.timestamp());
@@ -96,7 +96,7 @@ public final class DurableSnapshotStore extends SnapshotStore {
   }
 
   @Override
-  public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
+  protected Future<Void> deleteSnapshot(SnapshotMetadata metadata) {
     return run(() ->
         delete(
             metadata.persistenceId(),
@@ -106,7 +106,7 @@ public final class DurableSnapshotStore extends SnapshotStore {
   }
 
   @Override
-  public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
+  protected Future<Void> deleteSnapshots(String persistenceId, SnapshotSelectionCriteria criteria) {
     return run(() -> delete(persistenceId, matching(criteria)));
   }
 

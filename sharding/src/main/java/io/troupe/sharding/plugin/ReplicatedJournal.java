@@ -6,6 +6,7 @@ import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Interception;
+import io.troupe.persistence.plugin.PortableJournal;
 import io.troupe.sharding.internal.node.plugins.journal.Claimant;
 import io.troupe.sharding.internal.node.plugins.journal.EventStorage;
 import io.troupe.sharding.internal.node.plugins.journal.Results;
@@ -17,7 +18,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
 import scala.concurrent.Future;
 
 /**
@@ -30,7 +30,7 @@ import scala.concurrent.Future;
  * <p>An event is rejected only if its adapter or serializer throws, or if one of its tags takes
  * more than 120 KiB or has a lone surrogate.
  */
-public final class ReplicatedJournal extends AsyncWriteJournal {
+public final class ReplicatedJournal extends PortableJournal {
   private static final String PATH = "troupe.sharding.journal";
 
   private final EventStorage events;
@@ -78,24 +78,24 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
+  protected Future<Iterable<Optional<Exception>>> writeEvents(Iterable<AtomicWrite> writes) {
     return Results.toScala(
         events.write(writes, event -> event, asker).thenApply(rejections -> rejections));
   }
 
   @Override
-  public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
+  protected Future<Void> deleteEvents(String persistenceId, long toSequenceNr) {
     return Results.toScalaVoid(events.delete(persistenceId, toSequenceNr, asker));
   }
 
   /** Takes the persistence id over, as every recovery does. */
   @Override
-  public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long from) {
+  protected Future<Long> readHighestSequenceNr(String persistenceId, long from) {
     return Results.toScala(events.claim(persistenceId));
   }
 
   @Override
-  public Future<Void> doAsyncReplayMessages(
+  protected Future<Void> replayEvents(
       String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
     return Results.toScalaVoid(events.replay(persistenceId, from, to, max, replay, () -> false));
   }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Interception;
+import io.troupe.persistence.plugin.PortableSnapshotStore;
 import io.troupe.sharding.internal.node.plugins.journal.Claimant;
 import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.node.plugins.journal.SnapshotStorage;
@@ -12,14 +13,13 @@ import java.util.function.Consumer;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
-import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import scala.concurrent.Future;
 
 /**
  * The plugin {@code troupe.sharding.snapshot-store}; Pekko creates it. A confirmed snapshot is on
  * the disks of a majority of its shard's replicas.
  */
-public final class ReplicatedSnapshotStore extends SnapshotStore {
+public final class ReplicatedSnapshotStore extends PortableSnapshotStore {
   private static final String PATH = "troupe.sharding.snapshot-store";
 
   private final SnapshotStorage snapshots;
@@ -36,23 +36,23 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   }
 
   @Override
-  public Future<Optional<SelectedSnapshot>> doLoadAsync(
+  protected Future<Optional<SelectedSnapshot>> loadSnapshot(
       String persistenceId, SnapshotSelectionCriteria criteria) {
     return Results.toScala(snapshots.load(persistenceId, criteria, () -> false));
   }
 
   @Override
-  public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
+  protected Future<Void> saveSnapshot(SnapshotMetadata metadata, Object state) {
     return Results.toScalaVoid(snapshots.save(metadata, state, Claimant.of(sender())));
   }
 
   @Override
-  public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
+  protected Future<Void> deleteSnapshot(SnapshotMetadata metadata) {
     return Results.toScalaVoid(snapshots.delete(metadata, Claimant.of(sender())));
   }
 
   @Override
-  public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
+  protected Future<Void> deleteSnapshots(String persistenceId, SnapshotSelectionCriteria criteria) {
     return Results.toScalaVoid(snapshots.delete(persistenceId, criteria, Claimant.of(sender())));
   }
 }

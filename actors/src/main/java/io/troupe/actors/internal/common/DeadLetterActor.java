@@ -42,7 +42,7 @@ public final class DeadLetterActor {
       EventStream events = Adapter.toClassic(context.getSystem()).getEventStream();
       events.subscribe(Adapter.toClassic(context.getSelf()), DeadLetter.class);
       events.subscribe(Adapter.toClassic(context.getSelf()), UnhandledMessage.class);
-      return Behaviors.receiveMessage(letter -> {
+      return Behaviors.receive((_, letter) -> {
         onLetter(letter, path);
         return Behaviors.same();
       });

@@ -2,6 +2,7 @@ package io.troupe.actors.internal.common;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.IndependentPersistentActor;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.persistence.JournalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,7 +83,7 @@ public abstract class JournallingActor extends IndependentPersistentActor
 
   @Override
   public final Receive createReceive() {
-    return receiveBuilder()
+    return PortableReceive.builder()
         .match(DeleteMessagesSuccess.class, success -> onDeletedBefore(success.toSequenceNr() + 1))
         .match(
             DeleteMessagesFailure.class,

@@ -4,6 +4,8 @@ import io.troupe.actors.internal.common.JournalPlugin;
 import io.troupe.actors.internal.common.JournallingActor;
 import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.protocols.paxos.PaxosRole;
 import java.util.List;
 import java.util.Objects;
@@ -61,7 +63,7 @@ public final class RoleActor<M, E> {
 
   public static <M, E> Props props(Plan<M, E> plan, RoleJournal journal, RoleContext context) {
     RoleActor<M, E> actor = new RoleActor<>(plan, journal, context);
-    return Props.create(JournallingActor.class, () -> actor.new Persistent())
+    return PortableProps.create(JournallingActor.class, () -> actor.new Persistent())
         .withDispatcher(TroupeDispatcher.ID);
   }
 
@@ -85,7 +87,7 @@ public final class RoleActor<M, E> {
 
     @Override
     public Receive createReceiveRecover() {
-      return receiveBuilder()
+      return PortableReceive.builder()
           .match(RecoveryCompleted.class, done -> guarded(this::begin))
           .match(plan.events(), event -> plan.apply().accept(memory, event))
           .build();
@@ -107,7 +109,7 @@ public final class RoleActor<M, E> {
     public void persist(long write, List<E> events) {
       writesInFlight++;
       E last = events.getLast();
-      persistAllAsync(
+      persistAllPipelined(
           events,
           event -> {
             shorten(event);
@@ -126,7 +128,8 @@ public final class RoleActor<M, E> {
 
     @Override
     public void persistAside(E event, LongConsumer confirmed) {
-      persistAsync(event, written -> guarded(() -> confirmed.accept(lastSequenceNr())));
+      persistAllPipelined(
+          List.of(event), written -> guarded(() -> confirmed.accept(lastSequenceNr())));
     }
 
     @Override

@@ -1,11 +1,12 @@
 package io.troupe.actors.internal.pekko;
 
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import java.time.Duration;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.PoisonPill;
-import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.Terminated;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
@@ -36,7 +37,7 @@ public final class ArteryShutdown extends AbstractActorWithTimers {
   public static void bound(ActorSystem system) {
     ((ExtendedActorSystem) system)
         .systemActorOf(
-            Props.create(ArteryShutdown.class, ArteryShutdown::new)
+            PortableProps.create(ArteryShutdown.class, ArteryShutdown::new)
                 .withDispatcher("pekko.actor.internal-dispatcher"),
             "troupe-artery-shutdown");
   }
@@ -46,12 +47,12 @@ public final class ArteryShutdown extends AbstractActorWithTimers {
   public Receive createReceive() {
     Duration limit =
         getContext().getSystem().settings().config().getDuration(FLUSH_TIMEOUT).plus(PATIENCE);
-    return receiveBuilder()
+    return PortableReceive.builder()
         .match(
             Terminated.class,
             guardian -> getTimers().startSingleTimer(Overdue.INSTANCE, Overdue.INSTANCE, limit))
-        .matchEquals(
-            Overdue.INSTANCE,
+        .match(
+            Overdue.class,
             overdue -> {
               LOG.warn("Artery has not ended within {} ms, and is stopped", limit.toMillis());
               getContext()

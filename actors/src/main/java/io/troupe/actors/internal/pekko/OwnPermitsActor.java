@@ -1,5 +1,7 @@
 package io.troupe.actors.internal.pekko;
 
+import java.util.List;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -8,6 +10,7 @@ import org.apache.pekko.persistence.AbstractPersistentActorWithTimers;
 import org.apache.pekko.persistence.RecoveryPermitter;
 import scala.Option;
 import scala.PartialFunction;
+import scala.jdk.javaapi.CollectionConverters;
 import scala.runtime.BoxedUnit;
 
 /**
@@ -71,6 +74,16 @@ public abstract class OwnPermitsActor extends AbstractPersistentActorWithTimers 
     if (holdsPermit && recoveryFinished()) {
       returnPermit();
     }
+  }
+
+  /** Does what {@code persistAllAsync} does, whose handler has another type in Pekko 2. */
+  protected final <E> void persistAllPipelined(List<E> events, Consumer<E> handler) {
+    internalPersistAllAsync(
+        CollectionConverters.asScala(events).toVector(),
+        event -> {
+          handler.accept(event);
+          return BoxedUnit.UNIT;
+        });
   }
 
   private void requestPermit() {

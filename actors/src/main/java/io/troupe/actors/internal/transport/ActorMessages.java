@@ -46,7 +46,7 @@ final class ActorMessages {
         system.settings().config().getBoolean("pekko.remote.artery.untrusted-mode");
     List<String> trusted =
         system.settings().config().getStringList("pekko.remote.artery.trusted-selection-paths");
-    return Behaviors.receiveMessage(arrived -> {
+    return Behaviors.receive((_, arrived) -> {
       if (OF_TROUPE.matcher(arrived.path()).matches()
           && (!isUntrusted || trusted.contains(arrived.path()))) {
         deliver(system, arrived);

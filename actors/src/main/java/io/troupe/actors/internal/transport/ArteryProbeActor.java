@@ -2,6 +2,8 @@ package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.transport.ArterySilence.Stream;
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import java.util.Set;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorIdentity;
@@ -30,19 +32,16 @@ final class ArteryProbeActor extends AbstractActor {
    * @param root the peer's root guardian, which exists as long as its ActorSystem does
    */
   static Props props(ActorRef root, ArterySilence silence) {
-    return Props.create(ArteryProbeActor.class, () -> new ArteryProbeActor(root, silence))
+    return PortableProps.create(ArteryProbeActor.class, () -> new ArteryProbeActor(root, silence))
         .withDispatcher(BeatActor.DISPATCHER_ID);
   }
 
   @Override
   public Receive createReceive() {
-    return receiveBuilder()
+    return PortableReceive.builder()
         .match(Probe.class, this::probe)
         .match(ActorIdentity.class, this::onIdentity)
-        .match(
-            Object.class,
-            ArteryStreams::answersControlProbe,
-            answer -> silence.onAnswer(Stream.CONTROL))
+        .matchIf(ArteryStreams::answersControlProbe, answer -> silence.onAnswer(Stream.CONTROL))
         .build();
   }
 

@@ -50,7 +50,7 @@ final class BeatActor {
   /** All peers get their beats together, as often as the most demanding one needs them. */
   private Behavior<Beat> every(Duration interval) {
     timers.startTimerWithFixedDelay(new Beat(), interval);
-    return Behaviors.receiveMessage(beat -> {
+    return Behaviors.receive((_, beat) -> {
       long now = setup.surroundings().nanoTime();
       peers.forEach(peer -> peer.beat(peers.size(), now));
       setup.staleDisks().storeIfDue();

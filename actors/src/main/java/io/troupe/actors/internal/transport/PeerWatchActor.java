@@ -2,6 +2,8 @@ package io.troupe.actors.internal.transport;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.protocols.NodeId;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -80,7 +82,7 @@ final class PeerWatchActor extends AbstractActorWithTimers {
   }
 
   static Props props(Setup setup) {
-    return Props.create(PeerWatchActor.class, () -> new PeerWatchActor(setup))
+    return PortableProps.create(PeerWatchActor.class, () -> new PeerWatchActor(setup))
         .withDispatcher(TroupeDispatcher.ID);
   }
 
@@ -91,7 +93,7 @@ final class PeerWatchActor extends AbstractActorWithTimers {
 
   @Override
   public Receive createReceive() {
-    return receiveBuilder()
+    return PortableReceive.builder()
         .match(Tcp.Connected.class, connected -> onConnected())
         .match(Tcp.CommandFailed.class, this::onFailed)
         .match(Tcp.ConnectionClosed.class, closed -> onClosed())

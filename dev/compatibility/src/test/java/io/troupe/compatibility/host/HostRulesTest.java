@@ -166,6 +166,7 @@ class HostRulesTest {
             "CapturedValues",
             "ClassFile",
             "CommandEffect",
+            "JavaReplies",
             "WrappedHandlers",
             // These refuse their feature when it starts, with the very objects that it uses.
             "Feeds",

@@ -9,12 +9,15 @@ import org.apache.pekko.Version;
 public final class PekkoVersion {
   private static final String OLDEST = "1.1.3";
 
-  /** The build checks that Troupe links with {@link #OLDEST} and with this version. */
-  private static final String NEWEST = "1.7.0";
-
   private static final String OLDEST_WITH_QUERIES = "1.2.0";
 
-  private static final String INCOMPATIBLE = "2.0.0";
+  /** Troupe is compiled with this version. The build checks that it links with all named here. */
+  private static final String BUILD = "1.7.0";
+
+  private static final String NEWEST = "2.1.0";
+
+  /** Pekko keeps binary compatibility only within a major version. */
+  private static final String INCOMPATIBLE = "3.0.0";
 
   static final String FIX = "use Pekko " + OLDEST + " to " + NEWEST;
 
@@ -46,7 +49,7 @@ public final class PekkoVersion {
   }
 
   static boolean isNewerThanTheBuild() {
-    return compareWith(NEWEST) > 0;
+    return compareWith(BUILD) > 0;
   }
 
   private static int compareWith(String other) {

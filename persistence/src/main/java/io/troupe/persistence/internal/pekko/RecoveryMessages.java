@@ -36,7 +36,18 @@ public final class RecoveryMessages {
     }
   }
 
+  private static final String BATCHES =
+      "org.apache.pekko.persistence.JournalProtocol$ReplayMessagesWithBatching";
+
   private RecoveryMessages() {}
+
+  /**
+   * Returns whether an actor offers to take its next replay in batches, as it does in Pekko 2. It
+   * also takes a replay without them.
+   */
+  public static boolean asksForBatches(Object message) {
+    return message.getClass().getName().equals(BATCHES);
+  }
 
   public static Optional<Replay> asReplay(Object message) {
     return message instanceof JournalProtocol.ReplayMessages it

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.base;
 
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -38,7 +40,7 @@ public final class SystemActors implements Extension {
     this.watcher =
         ((ExtendedActorSystem) system.classicSystem())
             .systemActorOf(
-                org.apache.pekko.actor.Props.create(WatchActor.class, () -> new WatchActor(ended))
+                PortableProps.create(WatchActor.class, () -> new WatchActor(ended))
                     .withDispatcher(ShardingDispatcher.ID),
                 "troupe-watch");
   }
@@ -80,7 +82,7 @@ public final class SystemActors implements Extension {
 
     @Override
     public Receive createReceive() {
-      return receiveBuilder()
+      return PortableReceive.builder()
           .match(Watch.class, watch -> getContext().watch(watch.actor()))
           .match(ActorIdentity.class, this::onFound)
           .match(Terminated.class, end -> ended.add(end.actor().path().toStringWithoutAddress()))

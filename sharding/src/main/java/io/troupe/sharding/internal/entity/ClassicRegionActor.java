@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.entity;
 
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.sharding.internal.base.Measurements;
 import io.troupe.sharding.internal.base.ShardingDispatcher;
 import java.util.Optional;
@@ -44,7 +46,7 @@ final class ClassicRegionActor extends AbstractActor {
       Differences differences,
       Measurements.OfType measured,
       Consumer<ActorRef> onStop) {
-    return Props.create(
+    return PortableProps.create(
             ClassicRegionActor.class,
             () -> new ClassicRegionActor(region, extractor, isProxy, differences, measured, onStop))
         .withDispatcher(ShardingDispatcher.ID);
@@ -52,7 +54,7 @@ final class ClassicRegionActor extends AbstractActor {
 
   @Override
   public Receive createReceive() {
-    return receiveBuilder()
+    return PortableReceive.builder()
         .match(ShardRegion.GracefulShutdown$.class, shutdown -> onGracefulShutdown())
         .match(ShardRegion.ShardRegionQuery.class, this::forward)
         .match(ShardRegion.SetActiveEntityLimit.class, this::forward)

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.entity;
 
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.sharding.internal.base.FindingCode;
 import io.troupe.sharding.internal.base.RemoteActors;
 import io.troupe.sharding.internal.base.ShardingDispatcher;
@@ -24,7 +26,6 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
-import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
 import org.slf4j.Logger;
@@ -114,7 +115,7 @@ final class MixedClusterActor extends AbstractActorWithTimers {
                     .sorted(Comparator.comparing(Finding::summary))
                     .toList());
     return system.systemActorOf(
-        Props.create(MixedClusterActor.class, () -> new MixedClusterActor(conflicts))
+        PortableProps.create(MixedClusterActor.class, () -> new MixedClusterActor(conflicts))
             .withDispatcher(ShardingDispatcher.ID),
         "troupe-switch");
   }
@@ -126,7 +127,7 @@ final class MixedClusterActor extends AbstractActorWithTimers {
 
   @Override
   public Receive createReceive() {
-    return receiveBuilder()
+    return PortableReceive.builder()
         .match(Counterpart.class, this::onCounterpart)
         .match(Clear.class, this::onClear)
         .match(Look.class, look -> onLook())

@@ -55,7 +55,7 @@ final class RegionQueries {
 
   /** Returns an actor that passes the typed queries on to the region of their type, if any. */
   static Behavior<ClusterShardingQuery> typed(Function<String, Optional<ActorRef>> regions) {
-    return Behaviors.receiveMessage(query -> {
+    return Behaviors.receive((_, query) -> {
       switch (query) {
         case GetShardRegionState get ->
             passOn(

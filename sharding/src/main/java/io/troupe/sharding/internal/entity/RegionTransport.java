@@ -78,7 +78,10 @@ final class RegionTransport {
     this.isInstrumented = !system.settings().config().getStringList(INSTRUMENTS).isEmpty();
     this.batches = new BatchedTraffic(system, self, measurements, this::toRegion);
     SystemActors.startStateless(
-        system, Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
+        system,
+        Behaviors.receive((_, message) -> onMessage(message)),
+        NAME,
+        ShardingDispatcher.SELECTOR);
   }
 
   /** Passes other nodes' messages for this type to {@code region} from now on. */

@@ -160,7 +160,7 @@ final class WarmUp {
   private Behavior<ActorRef<Object>> behavior(String entityId) {
     return isPersistent
         ? WarmUpEntity.create(TYPE, entityId, store)
-        : Behaviors.receiveMessage(replyTo -> {
+        : Behaviors.receive((_, replyTo) -> {
           replyTo.tell(entityId);
           return Behaviors.same();
         });

@@ -1,9 +1,12 @@
 package io.troupe.sharding.internal.switching;
 
 import io.troupe.sharding.ReplicatedDaemonProcess;
+import io.troupe.sharding.internal.base.pekko.DaemonContexts;
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
@@ -58,6 +61,42 @@ final class SwitchedDaemons extends ShardedDaemonProcess {
       Optional<T> stopMessage,
       Optional<ShardAllocationStrategy> strategy) {
     starting(name).init(messages, name, workers, behavior, settings, stopMessage, strategy);
+  }
+
+  // These three implement methods of Pekko 2.
+
+  public <T> ActorRef<?> initWithContext(
+      Class<T> messages, String name, int workers, Function<?, ?> behavior) {
+    return initWithContext(
+        messages,
+        name,
+        workers,
+        behavior,
+        ShardedDaemonProcessSettings.create(system),
+        Optional.empty());
+  }
+
+  public <T> ActorRef<?> initWithContext(
+      Class<T> messages,
+      String name,
+      int workers,
+      Function<?, ?> behavior,
+      ShardedDaemonProcessSettings settings,
+      Optional<T> stopMessage) {
+    return initWithContext(
+        messages, name, workers, behavior, settings, stopMessage, Optional.empty());
+  }
+
+  public <T> ActorRef<?> initWithContext(
+      Class<T> messages,
+      String name,
+      int workers,
+      Function<?, ?> behavior,
+      ShardedDaemonProcessSettings settings,
+      Optional<T> stopMessage,
+      Optional<ShardAllocationStrategy> strategy) {
+    return DaemonContexts.init(
+        starting(name), messages, name, workers, behavior, settings, stopMessage, strategy);
   }
 
   /** Neither side's object has a state. */

@@ -5,6 +5,8 @@ import io.troupe.actors.internal.common.JournallingActor;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.upgrade.LogWithoutMembers;
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;
 import io.troupe.protocols.raft.LogEvent.LogCompacted;
@@ -78,7 +80,7 @@ final class LogActor {
     LogActor log =
         new LogActor(
             persistenceId, plugin, budget, onRecoveredCompaction, upgrade, deletedUpTo, replica);
-    return Props.create(Persistent.class, () -> log.new Persistent())
+    return PortableProps.create(Persistent.class, () -> log.new Persistent())
         .withDispatcher(TroupeDispatcher.ID);
   }
 
@@ -109,7 +111,7 @@ final class LogActor {
 
     @Override
     public Receive createReceiveRecover() {
-      return receiveBuilder()
+      return PortableReceive.builder()
           .match(
               LogEvent.class,
               event -> {
@@ -162,7 +164,7 @@ final class LogActor {
     private void append(LogCommand.Append command) {
       List<LogEvent> events = command.events();
       LogEvent last = events.getLast();
-      persistAllAsync(
+      persistAllPipelined(
           events,
           event -> {
             place(event, lastSequenceNr());

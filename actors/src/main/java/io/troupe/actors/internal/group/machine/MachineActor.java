@@ -85,7 +85,7 @@ final class MachineActor {
   }
 
   private Behavior<MachineCommand> running() {
-    return Behaviors.receiveMessage(command -> {
+    return Behaviors.receive((_, command) -> {
       long startedNanos = nanoTime.getAsLong();
       Behavior<MachineCommand> next = handle(command);
       if (isBatch(command)) {
@@ -117,7 +117,7 @@ final class MachineActor {
         }
         case MachineCommand.Destroy _ -> {
           snapshots.destroy(runner.applied());
-          return Behaviors.receiveMessage(this::handleDestroyed);
+          return Behaviors.receive((_, message) -> handleDestroyed(message));
         }
         default -> {
           return Behaviors.unhandled();
@@ -189,7 +189,7 @@ final class MachineActor {
   private static Behavior<MachineCommand> fail(
       ActorRef<ReplicaCommand> replica, MachineFailure failure) {
     replica.tell(failure.toReplica());
-    return Behaviors.receiveMessage(late -> {
+    return Behaviors.receive((_, late) -> {
       late.giveUp(MachineRunner.STOPPED);
       return Behaviors.same();
     });

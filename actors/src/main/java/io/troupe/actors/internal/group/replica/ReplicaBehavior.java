@@ -86,7 +86,7 @@ final class ReplicaBehavior extends AbstractBehavior<ReplicaCommand> {
   private Behavior<ReplicaCommand> retire(ClientCommand.Retire retire) {
     replica.stop();
     retire.done().complete(Done.getInstance());
-    return Behaviors.receiveMessage(late -> {
+    return Behaviors.receive((_, late) -> {
       late.giveUp("this node's replica is deleted");
       return Behaviors.same();
     });

@@ -6,6 +6,8 @@ import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.ReplicaStorage;
 import io.troupe.actors.spi.IndependentPersistentActor;
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.persistence.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,7 +50,7 @@ public final class ReplicaDeletion {
 
   public static Props props(Setup setup) {
     ReplicaDeletion deletion = new ReplicaDeletion(setup);
-    return Props.create(Persistent.class, () -> deletion.new Persistent())
+    return PortableProps.create(Persistent.class, () -> deletion.new Persistent())
         .withDispatcher(TroupeDispatcher.IO_ID);
   }
 
@@ -91,12 +93,12 @@ public final class ReplicaDeletion {
 
     @Override
     public Receive createReceiveRecover() {
-      return receiveBuilder().match(RecoveryCompleted.class, done -> deleteLog()).build();
+      return PortableReceive.builder().match(RecoveryCompleted.class, done -> deleteLog()).build();
     }
 
     @Override
     public Receive createReceive() {
-      return receiveBuilder()
+      return PortableReceive.builder()
           .match(DeleteMessagesSuccess.class, success -> deleteState())
           .match(DeleteMessagesFailure.class, failure -> fail(failure.cause()))
           .build();

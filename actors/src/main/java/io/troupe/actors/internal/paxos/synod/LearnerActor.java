@@ -44,8 +44,7 @@ public final class LearnerActor extends SynodRole {
               new LearnerActor(setup, learned, new Timed(setup.context(), timers));
           setup.context().mail().open(PaxosRole.LEARNER, context.getSelf());
           learner.wakeUp();
-          return Behaviors.receiveMessage(
-              message -> learner.stepOrStop(message, context.getSelf()));
+          return Behaviors.receive((_, message) -> learner.stepOrStop(message, context.getSelf()));
         }));
   }
 

@@ -11,7 +11,6 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.sharding.conformance.TypedShardingTest.Fill;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +33,7 @@ import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.pattern.Patterns;
 import scala.collection.immutable.IndexedSeq;
+import scala.collection.immutable.Set$;
 import scala.concurrent.Future;
 
 /**
@@ -132,18 +132,21 @@ class DifferencesTest extends Cases {
                     "rebalance-interval = 2h, least-shard-allocation-strategy.rebalance-threshold ="
                         + " 2"))
             .withAllocationStrategy(
-                new ShardCoordinator.AbstractShardAllocationStrategy() {
+                new ShardCoordinator.ShardAllocationStrategy() {
                   @Override
                   public Future<ActorRef> allocateShard(
-                      ActorRef requester, String shard, Map<ActorRef, IndexedSeq<String>> now) {
+                      ActorRef requester,
+                      String shard,
+                      scala.collection.immutable.Map<ActorRef, IndexedSeq<String>> now) {
                     allocated.add(shard);
-                    return Future.successful(now.keySet().iterator().next());
+                    return Future.successful(now.keys().head());
                   }
 
                   @Override
-                  public Future<Set<String>> rebalance(
-                      Map<ActorRef, IndexedSeq<String>> now, Set<String> moving) {
-                    return Future.successful(Set.of());
+                  public Future<scala.collection.immutable.Set<String>> rebalance(
+                      scala.collection.immutable.Map<ActorRef, IndexedSeq<String>> now,
+                      scala.collection.immutable.Set<String> moving) {
+                    return Future.successful(Set$.MODULE$.empty());
                   }
                 }));
     askSix(run.sharding(), type);

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
@@ -19,6 +21,7 @@ import org.apache.pekko.management.PekkoManagementSettings;
 import org.apache.pekko.management.javadsl.ManagementRouteProvider;
 import org.apache.pekko.management.javadsl.ManagementRouteProviderSettings;
 import org.apache.pekko.management.javadsl.PekkoManagement;
+import scala.Product;
 import scala.concurrent.duration.Duration;
 
 /** Gives Troupe's routes to Pekko Management, which loads this class by name. */
@@ -68,15 +71,19 @@ public final class RouteProvider implements ManagementRouteProvider {
     return address.isUnresolved() ? new InetSocketAddress(port) : address;
   }
 
-  /**
-   * Pekko Management's server sets the old header. A client's header of that name has another
-   * class.
-   */
-  @SuppressWarnings("deprecation")
+  /** The server of Pekko Management 2 sets an attribute, and that of version 1 a header. */
   private static Optional<InetAddress> peerOf(HttpRequest request) {
     return request
-        .getHeader(org.apache.pekko.http.javadsl.model.headers.RemoteAddress.class)
-        .map(header -> header.address())
+        .getAttribute(AttributeKeys.remoteAddress)
+        .or(() -> request.getHeader("Remote-Address").flatMap(RouteProvider::addressIn))
         .flatMap(RemoteAddress::getAddress);
+  }
+
+  /** Pekko HTTP 2 lacks the header's class. A client's header of that name holds only text. */
+  private static Optional<RemoteAddress> addressIn(HttpHeader header) {
+    return header instanceof Product fields
+            && fields.productElement(0) instanceof RemoteAddress address
+        ? Optional.of(address)
+        : Optional.empty();
   }
 }

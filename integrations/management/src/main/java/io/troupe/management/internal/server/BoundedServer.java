@@ -36,9 +36,9 @@ import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.TLS;
 import org.apache.pekko.stream.javadsl.TLSPlacebo;
 import org.apache.pekko.stream.javadsl.Tcp;
+import org.apache.pekko.stream.scaladsl.TLS$;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -103,7 +103,7 @@ public final class BoundedServer {
     this.http = Http.get(system).serverLayer(settings, Optional.empty(), NoLogging.getInstance());
     this.tls =
         secure
-            .map(it -> TLS.create(it::newEngine, TLSClosing.eagerClose()))
+            .map(it -> new BidiFlow<>(TLS$.MODULE$.apply(it::newEngine, TLSClosing.eagerClose())))
             .orElseGet(BoundedServer::plainText);
   }
 

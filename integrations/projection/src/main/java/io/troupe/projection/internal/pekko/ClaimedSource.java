@@ -7,7 +7,6 @@ import io.troupe.sharding.spi.ProjectionSlot;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.persistence.query.DurableStateChange;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.persistence.query.typed.EventEnvelope;
@@ -20,6 +19,7 @@ import org.apache.pekko.stream.SourceShape;
 import org.apache.pekko.stream.scaladsl.Source;
 import scala.Function0;
 import scala.Option;
+import scala.PartialFunction;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 
@@ -51,9 +51,8 @@ record ClaimedSource<O, E>(
                     .addAttributes(Attributes.apply(ProjectionReads.INSTANCE))
                     .recoverWithRetries(
                         1,
-                        new PFBuilder<Throwable, Graph<SourceShape<E>, NotUsed>>()
-                            .matchAny(this::endAfter)
-                            .build())
+                        PartialFunction.<Throwable, Graph<SourceShape<E>, NotUsed>>fromFunction(
+                            this::endAfter))
                     .filter(this::isNew)
                     .asScala(),
             ExecutionContext.parasitic$.MODULE$);

@@ -61,7 +61,7 @@ public final class NodeRequests {
     this.numbers = numbers;
     this.steps = steps;
     SystemActors.startStateless(
-        system, Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.IO);
+        system, Behaviors.receive((_, message) -> onMessage(message)), NAME, ShardingDispatcher.IO);
   }
 
   public void serve(CutMessage.BodyCase kind, Server server) {

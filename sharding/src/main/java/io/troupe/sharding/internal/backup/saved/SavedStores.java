@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.backup.saved;
 
 import static io.troupe.sharding.internal.backup.saved.UnreadableObjectException.reading;
 
+import io.troupe.persistence.plugin.PortableJournal;
+import io.troupe.persistence.plugin.PortableSnapshotStore;
 import io.troupe.sharding.internal.backup.saved.SavedRecoveries.Running;
 import io.troupe.sharding.internal.base.pekko.TrialRecovery;
 import io.troupe.sharding.internal.base.pekko.TrialRecovery.Plugin;
@@ -32,8 +34,6 @@ import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
-import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
-import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 import scala.concurrent.Future;
 
@@ -81,20 +81,20 @@ final class SavedStores implements TrialRecovery.Stores {
   }
 
   /** Replays a page when the actor has handled the page before, so that no mailbox fills up. */
-  public static final class SavedJournal extends AsyncWriteJournal {
+  public static final class SavedJournal extends PortableJournal {
     private final ActorSystem system = context().system();
     private final Executor executor = context().dispatcher();
     private final EventCodec codec = new EventCodec(system);
 
     @Override
-    public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
+    protected Future<Long> readHighestSequenceNr(String id, long from) {
       return Results.toScala(
           CompletableFuture.completedStage(recoveryOf(system, id).entity().highest()));
     }
 
     /** A typed behavior sets no {@code max}. */
     @Override
-    public Future<Void> doAsyncReplayMessages(
+    protected Future<Void> replayEvents(
         String id, long from, long to, long max, Consumer<PersistentRepr> consumer) {
       Replay replay =
           new Replay(
@@ -115,12 +115,12 @@ final class SavedStores implements TrialRecovery.Stores {
     }
 
     @Override
-    public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> all) {
+    protected Future<Iterable<Optional<Exception>>> writeEvents(Iterable<AtomicWrite> all) {
       return ReadOnlyJournal.refused();
     }
 
     @Override
-    public Future<Void> doAsyncDeleteMessagesTo(String id, long to) {
+    protected Future<Void> deleteEvents(String id, long to) {
       return ReadOnlyJournal.refused();
     }
   }
@@ -183,12 +183,12 @@ final class SavedStores implements TrialRecovery.Stores {
   }
 
   /** Loads snapshots. */
-  public static final class SavedSnapshots extends SnapshotStore {
+  public static final class SavedSnapshots extends PortableSnapshotStore {
     private final ActorSystem system = context().system();
     private final PayloadCodec payloads = new PayloadCodec(system);
 
     @Override
-    public Future<Optional<SelectedSnapshot>> doLoadAsync(
+    protected Future<Optional<SelectedSnapshot>> loadSnapshot(
         String id, SnapshotSelectionCriteria criteria) {
       return Results.toScala(
           CompletableFuture.supplyAsync(
@@ -204,17 +204,17 @@ final class SavedStores implements TrialRecovery.Stores {
     }
 
     @Override
-    public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
+    protected Future<Void> saveSnapshot(SnapshotMetadata metadata, Object state) {
       return ReadOnlyJournal.refused();
     }
 
     @Override
-    public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
+    protected Future<Void> deleteSnapshot(SnapshotMetadata metadata) {
       return ReadOnlyJournal.refused();
     }
 
     @Override
-    public Future<Void> doDeleteAsync(String id, SnapshotSelectionCriteria criteria) {
+    protected Future<Void> deleteSnapshots(String id, SnapshotSelectionCriteria criteria) {
       return ReadOnlyJournal.refused();
     }
   }

@@ -19,7 +19,6 @@ import org.apache.pekko.persistence.typed.state.internal.Persist;
 import org.apache.pekko.persistence.typed.state.internal.PersistNothing$;
 import org.apache.pekko.persistence.typed.state.internal.Stash$;
 import org.apache.pekko.persistence.typed.state.internal.Unhandled$;
-import org.apache.pekko.persistence.typed.state.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.state.scaladsl.DurableStateBehavior$;
 import scala.Function1;
 import scala.Function2;
@@ -66,7 +65,7 @@ final class DurableStateHandlers implements CommandEffect.Classes {
       throw new IllegalStateException("DurableStateBehavior has its handler in another place");
     }
     EffectImpl none = PersistNothing$.MODULE$;
-    WrappedHandlers.checkReply(CLASSES, ((EffectBuilder) none).thenReply(any, state -> state), any);
+    WrappedHandlers.checkReply(CLASSES, JavaReplies.thenReplyWithState(none, any), any);
     WrappedHandlers.checkReply(CLASSES, none.thenReply(any, (Function1) state -> state), any);
   }
 

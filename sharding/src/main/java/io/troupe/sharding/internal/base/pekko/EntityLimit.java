@@ -1,11 +1,15 @@
 package io.troupe.sharding.internal.base.pekko;
 
+import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.internal.EntityPassivationStrategy;
 import org.jspecify.annotations.Nullable;
+import scala.Function0;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -32,9 +36,34 @@ public final class EntityLimit {
     }
     this.limit = limit;
     if (strategy == null) {
-      strategy = EntityPassivationStrategy.apply(withPolicy(settings));
+      strategy = strategyFor(withPolicy(settings));
     }
     excess.addAll(CollectionConverters.asJava(strategy.limitUpdated(limit)));
+  }
+
+  /** Throws if this version of Pekko does not fit. */
+  static void check(ActorSystem system) {
+    new EntityLimit(ClusterShardingSettings.create(system)).set(1);
+  }
+
+  /** Pekko 2 also asks for a clock. Pekko 1 uses the one that is given here. */
+  private static EntityPassivationStrategy strategyFor(ClusterShardingSettings settings) {
+    Method apply =
+        Stream.of(EntityPassivationStrategy.class.getMethods())
+            .filter(it -> it.getName().equals("apply"))
+            .findAny()
+            .orElseThrow(() -> new NoSuchMethodError("EntityPassivationStrategy.apply"));
+    try {
+      if (apply.getParameterCount() == 1) {
+        return (EntityPassivationStrategy) apply.invoke(null, settings);
+      }
+      Object clock =
+          Class.forName("org.apache.pekko.util.NanoClock").getConstructor().newInstance();
+      Function0<Object> clocks = () -> clock;
+      return (EntityPassivationStrategy) apply.invoke(null, settings, clocks);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("a passivation strategy cannot be made: " + e, e);
+    }
   }
 
   /** Pekko would ignore a limit that has no replacement policy. */

@@ -19,7 +19,6 @@ import org.apache.pekko.persistence.typed.internal.PersistAll;
 import org.apache.pekko.persistence.typed.internal.PersistNothing$;
 import org.apache.pekko.persistence.typed.internal.Stash$;
 import org.apache.pekko.persistence.typed.internal.Unhandled$;
-import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.scaladsl.EventSourcedBehavior$;
 import scala.Function1;
 import scala.Function2;
@@ -79,7 +78,7 @@ final class EventSourcedHandlers implements CommandEffect.Classes {
       throw new IllegalStateException("EventSourcedBehavior has its handlers in other places");
     }
     EffectImpl none = PersistNothing$.MODULE$;
-    WrappedHandlers.checkReply(CLASSES, ((EffectBuilder) none).thenReply(any, state -> state), any);
+    WrappedHandlers.checkReply(CLASSES, JavaReplies.thenReplyWithState(none, any), any);
     WrappedHandlers.checkReply(CLASSES, none.thenReply(any, (Function1) state -> state), any);
   }
 

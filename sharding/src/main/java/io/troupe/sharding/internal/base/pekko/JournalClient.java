@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.base.pekko;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -221,7 +223,7 @@ public final class JournalClient {
     CompletableFuture<T> result = new CompletableFuture<>();
     ActorRef receiver =
         system.systemActorOf(
-            Props.create(AbstractActor.class, () -> new Receiver<>(onAnswer, result)),
+            PortableProps.create(AbstractActor.class, () -> new Receiver<>(onAnswer, result)),
             "troupe-copy-" + REQUESTS.incrementAndGet());
     journal.tell(request.apply(receiver), sender.orElse(receiver));
     return result;
@@ -244,7 +246,7 @@ public final class JournalClient {
 
     @Override
     public Receive createReceive() {
-      return receiveBuilder()
+      return PortableReceive.builder()
           .match(ReceiveTimeout.class, silence -> getContext().stop(getSelf()))
           .matchAny(this::onAnswer)
           .build();

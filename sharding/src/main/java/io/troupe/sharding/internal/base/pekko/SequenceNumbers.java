@@ -77,7 +77,7 @@ public final class SequenceNumbers {
 
   private void setBehavior(Behavior<?> behavior) {
     try {
-      BEHAVIOR.set(((ActorCell) context.classicContext()).actor(), behavior);
+      BEHAVIOR.set(((ActorCell) context.classicActorContext()).actor(), behavior);
     } catch (IllegalAccessException e) {
       throw new AssertionError("a field of Pekko cannot be set, although it is accessible", e);
     }

@@ -26,6 +26,7 @@ public enum StoreContract {
           + " MarkingPromise RecoveryPermits",
       system -> {
         AskNames.check(system);
+        EntityLimit.check(system);
         MarkingPromise.check();
         PekkoRegions.check();
         LoggedRecoveries.check();
@@ -33,6 +34,11 @@ public enum StoreContract {
       }),
   DOWNING(
       "TroupeDowningProvider", Artifact.SHARDING, "Singletons", system -> Singletons.check(system)),
+  DAEMON_CONTEXTS(
+      "initWithContext of daemon processes",
+      Artifact.SHARDING,
+      "DaemonContexts",
+      system -> DaemonContexts.check()),
   SWITCH(
       "the switch (troupe.sharding.switch.enabled)",
       Artifact.SHARDING,
@@ -63,7 +69,7 @@ public enum StoreContract {
       Artifact.PERSISTENCE_TYPED,
       "CapturedValues CommandEffect DurableStateHandlers EventSourcedHandlers InnerBehavior"
           + " InterceptedBehavior MessageTarget SequenceNumbers StartedBehavior TrialRecovery"
-          + " UnpublishedEvents WrappedHandlers",
+          + " JavaReplies UnpublishedEvents WrappedHandlers",
       system -> {
         EventSourcedHandlers.check(Adapter.toTyped(system.deadLetters()));
         SequenceNumbers.check();

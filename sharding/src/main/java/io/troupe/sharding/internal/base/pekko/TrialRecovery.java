@@ -23,7 +23,6 @@ import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.persistence.Recovery;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
@@ -38,6 +37,7 @@ import org.apache.pekko.persistence.typed.scaladsl.RetentionCriteria$;
 import org.apache.pekko.persistence.typed.state.internal.DurableStateBehaviorImpl;
 import org.jspecify.annotations.Nullable;
 import scala.Function2;
+import scala.PartialFunction;
 import scala.Tuple2;
 import scala.jdk.javaapi.OptionConverters;
 import scala.runtime.BoxedUnit;
@@ -334,12 +334,10 @@ public final class TrialRecovery {
             .withSnapshotPluginId(snapshots.id())
             .withSnapshotPluginConfig(OptionConverters.toScala(snapshots.config()))
             .receiveSignal(
-                new PFBuilder<Tuple2<Object, Signal>, BoxedUnit>()
-                    .matchAny(it -> {
-                      onSignal(it._1(), it._2(), context);
-                      return BoxedUnit.UNIT;
-                    })
-                    .build());
+                PartialFunction.<Tuple2<Object, Signal>, BoxedUnit>fromFunction(it -> {
+                  onSignal(it._1(), it._2(), context);
+                  return BoxedUnit.UNIT;
+                }));
   }
 
   private void onSignal(@Nullable Object state, Signal signal, ActorContext<Object> context) {
@@ -370,7 +368,7 @@ public final class TrialRecovery {
             true);
     return Behaviors.setup(context -> {
       context.pipeToSelf(stores.state(id), Read::new);
-      return Behaviors.receiveMessage(message -> {
+      return Behaviors.receive((_, message) -> {
         if (message instanceof Read read) {
           end(own, read);
         }

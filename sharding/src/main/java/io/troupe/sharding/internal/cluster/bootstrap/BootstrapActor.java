@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,13 +48,14 @@ final class BootstrapActor extends AbstractActorWithTimers {
 
   /** Some actions block: the start of the store, and the note of a second store. */
   static Props props(Bootstrap machine, Supplier<Facts> facts, Consumer<Bootstrap> afterStep) {
-    return Props.create(BootstrapActor.class, () -> new BootstrapActor(machine, facts, afterStep))
+    return PortableProps.create(
+            BootstrapActor.class, () -> new BootstrapActor(machine, facts, afterStep))
         .withDispatcher("troupe.io-dispatcher");
   }
 
   @Override
   public Receive createReceive() {
-    return receiveBuilder()
+    return PortableReceive.builder()
         .match(Input.class, input -> step(input.apply()))
         .match(Round.class, round -> onRound())
         .build();

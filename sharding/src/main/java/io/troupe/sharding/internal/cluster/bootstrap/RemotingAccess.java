@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.sharding.internal.base.RemoteActors;
 import io.troupe.sharding.internal.base.pekko.MemberProbe;
 import io.troupe.sharding.internal.proto.downing.Introduction;
@@ -59,7 +61,7 @@ final class RemotingAccess implements PekkoAccess {
   /** Starts the actor that takes answers. The listener is called from now on. */
   void start() {
     if (address().hasGlobalScope()) {
-      Props props = Props.create(AnswerActor.class, () -> new AnswerActor());
+      Props props = PortableProps.create(AnswerActor.class, () -> new AnswerActor());
       answers = system.systemActorOf(props.withDispatcher("troupe.io-dispatcher"), NAME);
     }
   }
@@ -169,7 +171,7 @@ final class RemotingAccess implements PekkoAccess {
 
     @Override
     public Receive createReceive() {
-      return receiveBuilder()
+      return PortableReceive.builder()
           .match(CurrentClusterState.class, state -> listener.onClusterStarted())
           .match(ActorIdentity.class, this::onIdentity)
           .match(String.class, this::onStanding)

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.cluster.bootstrap;
 
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Membership;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.AbstractActor;
@@ -26,13 +28,13 @@ final class StandingActor extends AbstractActor {
    * @param standing must be thread-safe, and must not block
    */
   static Props props(Supplier<Membership> standing) {
-    return Props.create(StandingActor.class, () -> new StandingActor(standing))
+    return PortableProps.create(StandingActor.class, () -> new StandingActor(standing))
         .withDispatcher("pekko.actor.internal-dispatcher");
   }
 
   @Override
   public Receive createReceive() {
-    return receiveBuilder()
+    return PortableReceive.builder()
         .match(
             String.class, question -> getSender().tell(question + " " + standing.get(), getSelf()))
         .build();

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.cluster.downing;
 
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.base.RemoteActors;
 import io.troupe.sharding.internal.base.pekko.Singletons;
@@ -59,7 +61,7 @@ public final class DowningActor extends AbstractActorWithTimers {
   }
 
   public static Props props(Duration downAfter) {
-    return Props.create(DowningActor.class, () -> new DowningActor(downAfter));
+    return PortableProps.create(DowningActor.class, () -> new DowningActor(downAfter));
   }
 
   @Override
@@ -82,7 +84,7 @@ public final class DowningActor extends AbstractActorWithTimers {
 
   @Override
   public Receive createReceive() {
-    return receiveBuilder()
+    return PortableReceive.builder()
         .match(Round.class, round -> onRound())
         .match(byte[].class, this::onReport)
         .match(

@@ -92,7 +92,7 @@ public final class Surveyor {
   void listen(ActorSystem<?> system) {
     SystemActors.startStateless(
         system,
-        Behaviors.<HealthMessage>receiveMessage(message -> {
+        Behaviors.<HealthMessage>receive((_, message) -> {
           receive(message);
           return Behaviors.same();
         }),

@@ -69,7 +69,7 @@ public final class LeaderWork implements Executor {
     this.actor =
         SystemActors.start(
             system,
-            Behaviors.receiveMessage((Task task) -> {
+            Behaviors.<Task>receive((_, task) -> {
               task.code().run();
               return Behaviors.same();
             }),

@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.cluster.ring;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.PortableProps;
+import io.troupe.actors.spi.PortableReceive;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.StreamSupport;
@@ -49,7 +51,7 @@ final class TestNode {
   /** Passes on the address of the oldest member when this node is up. The action may block. */
   static void whenUp(ActorSystem<?> system, Consumer<Address> action) {
     Cluster cluster = Cluster.get(Adapter.toClassic(system));
-    Props props = Props.create(OldestMember.class, () -> new OldestMember(action));
+    Props props = PortableProps.create(OldestMember.class, () -> new OldestMember(action));
     ActorRef actor =
         ((ExtendedActorSystem) Adapter.toClassic(system))
             .systemActorOf(props.withDispatcher("troupe.io-dispatcher"), "troupe-oldest-member");
@@ -66,7 +68,7 @@ final class TestNode {
 
     @Override
     public Receive createReceive() {
-      return receiveBuilder().match(CurrentClusterState.class, this::onState).build();
+      return PortableReceive.builder().match(CurrentClusterState.class, this::onState).build();
     }
 
     private void onState(CurrentClusterState state) {

@@ -36,7 +36,7 @@ public final class DeferredStart {
 
   private static Behavior<Object> waiting(
       StashBuffer<Object> early, Behavior<Object> own, Optional<?> stop) {
-    return Behaviors.receiveMessage(message -> {
+    return Behaviors.receive((_, message) -> {
       if (message instanceof Begin) {
         return early.unstashAll(own);
       } else if (stop.filter(message::equals).isPresent()) {

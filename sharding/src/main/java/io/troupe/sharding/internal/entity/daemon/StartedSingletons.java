@@ -91,7 +91,7 @@ public final class StartedSingletons implements Extension {
         ShardingDispatcher.SELECTOR);
     return SystemActors.startStateless(
         system,
-        Behaviors.<M>receiveMessage(message -> {
+        Behaviors.<M>receive((_, message) -> {
           region.tell(new ShardingEnvelope<>(ENTITY_ID, message));
           return Behaviors.same();
         }),

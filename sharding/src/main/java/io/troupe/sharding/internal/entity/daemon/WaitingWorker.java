@@ -52,7 +52,7 @@ final class WaitingWorker extends BehaviorSignalInterceptor<Object> {
 
   @SuppressWarnings("unchecked") // from now on, only the worker's own messages come
   private Behavior<Object> waiting(StashBuffer<Object> early) {
-    return Behaviors.receiveMessage(message -> {
+    return Behaviors.receive((_, message) -> {
       if (message instanceof Granted) {
         return early.unstashAll((Behavior<Object>) setup.worker().apply(() -> wasForced = true));
       } else if (setup.stopMessage().filter(message::equals).isPresent()) {

@@ -11,8 +11,8 @@ import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.scaladsl.adapter.PropsAdapter;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding.ShardCommand;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -42,15 +42,17 @@ public record EntityType(
   public static <M> EntityType typed(
       Entity<M, ?> entity, ActorSystem<?> system, Optional<OnceType> once) {
     if (once.isPresent()
-        && !Adapter.props(Behaviors::empty, entity.entityProps())
+        && !PropsAdapter.apply(Behaviors::empty, entity.entityProps())
             .mailbox()
-            .equals(Adapter.props(Behaviors::empty).mailbox())) {
+            .equals(
+                PropsAdapter.apply(Behaviors::empty, org.apache.pekko.actor.typed.Props.empty())
+                    .mailbox())) {
       once.get().noteUnseenEnvelopes();
     }
     return new EntityType(
         entity.typeKey().name(),
         (entityId, host, keys) ->
-            Adapter.props(() -> behavior(entity, entityId, host, keys), entity.entityProps()),
+            PropsAdapter.apply(() -> behavior(entity, entityId, host, keys), entity.entityProps()),
         entity.stopMessage().map(Object.class::cast).orElse(StopSignal.MESSAGE),
         ClassicSettings.of(
             entity

@@ -24,7 +24,7 @@ public final class LostEnvelopes {
     ActorRef<AllDeadLetters> watcher =
         SystemActors.startStateless(
             system,
-            Behaviors.receiveMessage(LostEnvelopes::onLost),
+            Behaviors.receive((_, message) -> onLost(message)),
             "troupe-lost-envelopes",
             ShardingDispatcher.SELECTOR);
     system.classicSystem().eventStream().subscribe(Adapter.toClassic(watcher), Dropped.class);

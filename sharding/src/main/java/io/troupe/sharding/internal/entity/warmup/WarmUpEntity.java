@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.warmup;
 
 import com.typesafe.config.Config;
+import io.troupe.sharding.internal.base.pekko.JavaReplies;
 import io.troupe.sharding.internal.base.pekko.UnpublishedEvents;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -38,7 +39,8 @@ public final class WarmUpEntity extends EventSourcedBehavior<ActorRef<Object>, S
   public CommandHandler<ActorRef<Object>, String, Integer> commandHandler() {
     return newCommandHandlerBuilder()
         .forAnyState()
-        .onAnyCommand(replyTo -> Effect().persist("event").thenReply(replyTo, count -> count));
+        .onAnyCommand(
+            replyTo -> JavaReplies.thenReplyWithState(Effect().persist("event"), replyTo));
   }
 
   @Override

@@ -69,7 +69,7 @@ public final class PromiseRounds {
     this.shards = shards;
     this.isPathTrusted = RemoteActors.maySelect(system.classicSystem(), PATH);
     SystemActors.startStateless(
-        system, Behaviors.receiveMessage(this::onBytes), NAME, ShardingDispatcher.SELECTOR);
+        system, Behaviors.receive((_, bytes) -> onBytes(bytes)), NAME, ShardingDispatcher.SELECTOR);
   }
 
   /** Returns a promise that reaches an offset, or empty if the shard's leader gives none. */

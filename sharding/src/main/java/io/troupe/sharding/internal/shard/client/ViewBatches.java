@@ -78,7 +78,7 @@ public final class ViewBatches {
     this.ownShards = ownShards;
     this.isPathTrusted = RemoteActors.maySelect(system.classicSystem(), PATH);
     SystemActors.startStateless(
-        system, Behaviors.receiveMessage(this::onBytes), NAME, ShardingDispatcher.SELECTOR);
+        system, Behaviors.receive((_, bytes) -> onBytes(bytes)), NAME, ShardingDispatcher.SELECTOR);
   }
 
   /** Asks one shard. The listing reflects every write that was acknowledged before this call. */

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.node.plugins.journal;
 
+import io.troupe.persistence.plugin.PortableJournal;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -7,7 +8,6 @@ import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
-import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
 import scala.concurrent.Future;
 
 /**
@@ -15,7 +15,7 @@ import scala.concurrent.Future;
  * fails if it needs deleted events, as it would give a state that the entity has never had. But an
  * id that has neither an event nor a snapshot left was emptied on purpose.
  */
-public sealed class ReadOnlyJournal extends AsyncWriteJournal {
+public sealed class ReadOnlyJournal extends PortableJournal {
 
   /** Also fails for an id that seems emptied. For entities whose snapshots may be elsewhere. */
   public static final class Strict extends ReadOnlyJournal {
@@ -45,13 +45,13 @@ public sealed class ReadOnlyJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
+  protected Future<Long> readHighestSequenceNr(String id, long from) {
     return Results.toScala(
         plugins.shardOf(id).thenCompose(shard -> shard.newest(id, 0)).thenApply(Results::newest));
   }
 
   @Override
-  public Future<Void> doAsyncReplayMessages(
+  protected Future<Void> replayEvents(
       String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
     return Results.toScalaVoid(
         read(
@@ -69,12 +69,12 @@ public sealed class ReadOnlyJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
+  protected Future<Iterable<Optional<Exception>>> writeEvents(Iterable<AtomicWrite> writes) {
     return refused();
   }
 
   @Override
-  public Future<Void> doAsyncDeleteMessagesTo(String id, long to) {
+  protected Future<Void> deleteEvents(String id, long to) {
     return refused();
   }
 

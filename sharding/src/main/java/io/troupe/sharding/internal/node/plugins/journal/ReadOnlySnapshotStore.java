@@ -1,16 +1,16 @@
 package io.troupe.sharding.internal.node.plugins.journal;
 
 import com.typesafe.config.Config;
+import io.troupe.persistence.plugin.PortableSnapshotStore;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
-import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import scala.concurrent.Future;
 
 /** Loads the store's snapshots without taking a persistence id over, and fails every change. */
-public sealed class ReadOnlySnapshotStore extends SnapshotStore {
+public sealed class ReadOnlySnapshotStore extends PortableSnapshotStore {
   /** Asks no shard. For an id that is known to have no snapshot. */
   public static final class Empty extends ReadOnlySnapshotStore {
     public Empty(Config config, String path) {
@@ -18,7 +18,7 @@ public sealed class ReadOnlySnapshotStore extends SnapshotStore {
     }
 
     @Override
-    public Future<Optional<SelectedSnapshot>> doLoadAsync(
+    protected Future<Optional<SelectedSnapshot>> loadSnapshot(
         String id, SnapshotSelectionCriteria criteria) {
       return Results.toScala(CompletableFuture.completedStage(Optional.empty()));
     }
@@ -31,23 +31,23 @@ public sealed class ReadOnlySnapshotStore extends SnapshotStore {
   }
 
   @Override
-  public Future<Optional<SelectedSnapshot>> doLoadAsync(
+  protected Future<Optional<SelectedSnapshot>> loadSnapshot(
       String id, SnapshotSelectionCriteria criteria) {
     return Results.toScala(snapshots.load(id, criteria, () -> false));
   }
 
   @Override
-  public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
+  protected Future<Void> saveSnapshot(SnapshotMetadata metadata, Object state) {
     return ReadOnlyJournal.refused();
   }
 
   @Override
-  public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
+  protected Future<Void> deleteSnapshot(SnapshotMetadata metadata) {
     return ReadOnlyJournal.refused();
   }
 
   @Override
-  public Future<Void> doDeleteAsync(String id, SnapshotSelectionCriteria criteria) {
+  protected Future<Void> deleteSnapshots(String id, SnapshotSelectionCriteria criteria) {
     return ReadOnlyJournal.refused();
   }
 }

@@ -17,6 +17,7 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.scaladsl.Source$;
 
 /** The Pekko extension that knows the live queries of one ActorSystem by topic. Thread-safe. */
 final class LiveQueries implements Extension {
@@ -54,19 +55,20 @@ final class LiveQueries implements Extension {
       long after,
       Duration refreshInterval,
       Function<Subscription, Source<T, NotUsed>> source) {
-    return Source.fromMaterializer(
-            (materializer, attributes) -> {
-              Subscription query =
-                  new Subscription(
-                      started.incrementAndGet(), shards, this::feedOf, after, refreshInterval);
-              open(query, topics);
-              // Without an executor, a stage that comes from Scala would use the common pool.
-              return source
-                  .apply(query)
-                  .watchTermination((none, end) ->
-                      end.whenCompleteAsync(
-                          (done, failure) -> close(query, topics), Runnable::run));
-            })
+    return Source$.MODULE$
+        .fromMaterializer((materializer, attributes) -> {
+          Subscription query =
+              new Subscription(
+                  started.incrementAndGet(), shards, this::feedOf, after, refreshInterval);
+          open(query, topics);
+          // Without an executor, a stage that comes from Scala would use the common pool.
+          return source
+              .apply(query)
+              .watchTermination((none, end) ->
+                  end.whenCompleteAsync((done, failure) -> close(query, topics), Runnable::run))
+              .asScala();
+        })
+        .asJava()
         .mapMaterializedValue(end -> NotUsed.getInstance());
   }
 

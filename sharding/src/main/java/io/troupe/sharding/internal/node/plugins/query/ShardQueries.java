@@ -21,6 +21,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.scaladsl.Source$;
 
 /**
  * The ways in which the queries of events and of durable states read shards. A current query sees
@@ -93,11 +94,12 @@ final class ShardQueries {
    * @param isLive whether it goes on with what comes
    */
   Source<Item, NotUsed> byOffset(Selection selection, long after, boolean isLive) {
-    return Source.fromMaterializer(
-            (_, attributes) -> {
-              boolean isForProjection = attributes.getAttribute(ProjectionReads.class).isPresent();
-              return byOffset(selection, after, isLive, isForProjection);
-            })
+    return Source$.MODULE$
+        .fromMaterializer((_, attributes) -> {
+          boolean isForProjection = attributes.getAttribute(ProjectionReads.class).isPresent();
+          return byOffset(selection, after, isLive, isForProjection).asScala();
+        })
+        .asJava()
         .mapMaterializedValue(_ -> NotUsed.getInstance());
   }
 
