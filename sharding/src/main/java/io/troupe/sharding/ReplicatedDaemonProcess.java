@@ -4,6 +4,7 @@ import io.troupe.sharding.internal.base.pekko.DaemonContexts;
 import io.troupe.sharding.internal.base.pekko.StoreContract;
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import io.troupe.sharding.internal.entity.daemon.DaemonsForScala;
+import io.troupe.sharding.internal.entity.daemon.StartedDaemons;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -105,15 +106,16 @@ public final class ReplicatedDaemonProcess extends ShardedDaemonProcess {
       ShardedDaemonProcessSettings settings,
       Optional<T> stopMessage,
       Optional<ShardAllocationStrategy> shardAllocationStrategy) {
-    new DaemonProcess<>(
-            messageClass,
-            name,
-            numberOfInstances,
-            behaviorFactory,
-            settings,
-            stopMessage,
-            shardAllocationStrategy)
-        .start(system);
+    StartedDaemons.get(system)
+        .init(
+            new DaemonProcess<>(
+                messageClass,
+                name,
+                numberOfInstances,
+                behaviorFactory,
+                settings,
+                stopMessage,
+                shardAllocationStrategy));
   }
 
   /** Implements a method of Pekko 2, as the form with all parameters does. */
@@ -165,7 +167,7 @@ public final class ReplicatedDaemonProcess extends ShardedDaemonProcess {
         settings,
         stopMessage,
         shardAllocationStrategy);
-    return DaemonContexts.startAnswers(system, name, numberOfInstances);
+    return StartedDaemons.get(system).answersOf(name);
   }
 
   /**

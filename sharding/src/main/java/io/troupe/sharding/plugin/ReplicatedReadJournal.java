@@ -5,6 +5,7 @@ import io.troupe.persistence.Printable;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.JavaReadJournal;
 import io.troupe.persistence.plugin.WritePlugin;
+import io.troupe.sharding.internal.base.pekko.EnvelopeTags;
 import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.node.plugins.query.EventQueries;
 import io.troupe.sharding.internal.node.plugins.query.Selection;
@@ -134,11 +135,9 @@ public sealed class ReplicatedReadJournal
     String missing = "persistence id " + persistenceId + " has no event " + sequenceNr;
     return Results.unwrapped(
         events
-            .load(persistenceId, sequenceNr)
+            .load(persistenceId, sequenceNr, (event, tags) -> this.<E>inSlice(type, event, tags))
             .thenApply(found ->
-                inSlice(
-                    type,
-                    found.orElseThrow(() -> new NoSuchElementException(Printable.of(missing))))));
+                found.orElseThrow(() -> new NoSuchElementException(Printable.of(missing)))));
   }
 
   /**
@@ -148,13 +147,13 @@ public sealed class ReplicatedReadJournal
    */
   @Override
   public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
-    return events.byOffset(Selection.tag(tag), offset, /* isLive= */ false);
+    return events.byOffset(Selection.tag(tag), offset, /* isLive= */ false, (event, _) -> event);
   }
 
   /** Streams the same events as the {@code current} query, then new ones, and never completes. */
   @Override
   public Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
-    return events.byOffset(Selection.tag(tag), offset, /* isLive= */ true);
+    return events.byOffset(Selection.tag(tag), offset, /* isLive= */ true, (event, _) -> event);
   }
 
   /**
@@ -168,9 +167,11 @@ public sealed class ReplicatedReadJournal
   public <E>
       Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed>
           currentEventsBySlices(String entityType, int minSlice, int maxSlice, Offset offset) {
-    return events
-        .byOffset(Selection.slices(entityType, minSlice, maxSlice), offset, /* isLive= */ false)
-        .map(event -> inSlice(entityType, event));
+    return events.byOffset(
+        Selection.slices(entityType, minSlice, maxSlice),
+        offset,
+        /* isLive= */ false,
+        (event, tags) -> inSlice(entityType, event, tags));
   }
 
   /** Streams the same events as the {@code current} query, then new ones, and never completes. */
@@ -178,23 +179,27 @@ public sealed class ReplicatedReadJournal
   public <E>
       Source<org.apache.pekko.persistence.query.typed.EventEnvelope<E>, NotUsed> eventsBySlices(
           String entityType, int minSlice, int maxSlice, Offset offset) {
-    return events
-        .byOffset(Selection.slices(entityType, minSlice, maxSlice), offset, /* isLive= */ true)
-        .map(event -> inSlice(entityType, event));
+    return events.byOffset(
+        Selection.slices(entityType, minSlice, maxSlice),
+        offset,
+        /* isLive= */ true,
+        (event, tags) -> inSlice(entityType, event, tags));
   }
 
   @SuppressWarnings("unchecked") // the caller says of which class the events are
   private <E> org.apache.pekko.persistence.query.typed.EventEnvelope<E> inSlice(
-      String entityType, EventEnvelope event) {
-    return new org.apache.pekko.persistence.query.typed.EventEnvelope<>(
-        event.offset(),
-        event.persistenceId(),
-        event.sequenceNr(),
-        Option.apply((E) event.event()),
-        event.timestamp(),
-        event.eventMetadata(),
-        entityType,
-        sliceForPersistenceId(event.persistenceId()));
+      String entityType, EventEnvelope event, List<String> tags) {
+    return EnvelopeTags.with(
+        new org.apache.pekko.persistence.query.typed.EventEnvelope<>(
+            event.offset(),
+            event.persistenceId(),
+            event.sequenceNr(),
+            Option.apply((E) event.event()),
+            event.timestamp(),
+            event.eventMetadata(),
+            entityType,
+            sliceForPersistenceId(event.persistenceId())),
+        tags);
   }
 
   @Override

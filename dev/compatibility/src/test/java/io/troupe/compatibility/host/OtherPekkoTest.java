@@ -21,14 +21,12 @@ class OtherPekkoTest {
           .with("projection/eventsourced", "tag", "label");
 
   @ParameterizedTest
-  @ValueSource(strings = {"1.0.2", "2.0.0-M1"})
+  @ValueSource(strings = {"1.0.2", "3.0.0-M1"})
   void a_version_that_is_not_supported_is_refused(String version) throws Exception {
     ChangedPekko pekko = new ChangedPekko().withVersion(version);
 
     assertThat(pekko.use("check"))
-        .contains(
-            "does not run on Pekko " + version,
-            "use Pekko 1.1.3 to " + org.apache.pekko.Version.current())
+        .contains("does not run on Pekko " + version, "use Pekko 1.1.3 to 2.1.0")
         .isEqualTo(pekko.use("start"));
   }
 

@@ -21,6 +21,8 @@ public final class PekkoVersion {
 
   static final String FIX = "use Pekko " + OLDEST + " to " + NEWEST;
 
+  private static final boolean IS_AT_LEAST_2 = compareWith("2.0.0") >= 0;
+
   private PekkoVersion() {}
 
   /** Returns why the version on the class path is refused; empty if it is not. */
@@ -36,6 +38,22 @@ public final class PekkoVersion {
   }
 
   /**
+   * Returns why a project of Pekko that has versions of its own does not run on this Pekko: their
+   * major versions must be equal. Empty if it does, or if its jar does not tell its version.
+   *
+   * @param member any class of the project
+   */
+  public static Optional<String> refusalOf(String project, Class<?> member) {
+    int major = numbersOf(Version.current())[0];
+    return Optional.ofNullable(member.getPackage().getImplementationVersion())
+        .filter(_ -> String.valueOf(member.getPackage().getImplementationTitle()).contains("ekko"))
+        .filter(version -> !version.startsWith(major + "."))
+        .map(version ->
+            "%1$s %2$s does not run on Pekko %3$s: depend on %1$s %4$s.x"
+                .formatted(project, version, Version.current(), major));
+  }
+
+  /**
    * Throws on a Pekko that lacks an interface of Troupe's read journals. Call it before such a
    * class is loaded, as Pekko ends the JVM for a {@link LinkageError}. The caller's class must not
    * convert a read journal to another of Troupe's types: the JVM's verifier would load both.
@@ -46,6 +64,11 @@ public final class PekkoVersion {
           "Troupe refuses queries of events on Pekko %s: use Pekko %s to %s"
               .formatted(Version.current(), OLDEST_WITH_QUERIES, NEWEST));
     }
+  }
+
+  /** Returns whether this is Pekko 2, where Troupe follows what that version does differently. */
+  public static boolean isAtLeast2() {
+    return IS_AT_LEAST_2;
   }
 
   static boolean isNewerThanTheBuild() {

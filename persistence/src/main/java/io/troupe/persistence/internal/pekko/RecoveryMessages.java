@@ -13,6 +13,7 @@ import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import scala.Option;
+import scala.Product;
 import scala.runtime.BoxedUnit;
 
 /**
@@ -39,6 +40,9 @@ public final class RecoveryMessages {
   private static final String BATCHES =
       "org.apache.pekko.persistence.JournalProtocol$ReplayMessagesWithBatching";
 
+  private static final String IN_BATCH =
+      "org.apache.pekko.persistence.JournalProtocol$ReplayBatchResponse";
+
   private RecoveryMessages() {}
 
   /**
@@ -47,6 +51,14 @@ public final class RecoveryMessages {
    */
   public static boolean asksForBatches(Object message) {
     return message.getClass().getName().equals(BATCHES);
+  }
+
+  /** Returns the answer that another journal has wrapped for a batch, or else the message. */
+  public static Object outOfBatch(Object message) {
+    return message instanceof JournalProtocol.Response
+            && message.getClass().getName().equals(IN_BATCH)
+        ? ((Product) message).productElement(1)
+        : message;
   }
 
   public static Optional<Replay> asReplay(Object message) {

@@ -6,7 +6,9 @@ import io.troupe.actors.spi.ConfigLists;
 import io.troupe.persistence.internal.settings.Section;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The settings of all entity types, from {@code troupe.sharding.entities}.
@@ -69,7 +71,7 @@ public record EntitySettings(
         store.duration("entities.max-held-time"),
         store.duration("entities.stop-timeout"),
         store.text("entities.passivation-timeout").equals("off")
-            ? Optional.empty()
+            ? stopTimeoutOfPekko(system)
             : Optional.of(
                 store.duration(
                     "entities.passivation-timeout", Duration.ofSeconds(1), Duration.ofDays(366))),
@@ -81,6 +83,15 @@ public record EntitySettings(
         leases,
         underLease,
         ConfigLists.strings(system, store.pathOf("entities.quick-takeover")));
+  }
+
+  /** Only Pekko 2 has this key. Pekko checks its value when it reads the settings of a type. */
+  private static Optional<Duration> stopTimeoutOfPekko(Config system) {
+    String key = "pekko.cluster.sharding.passivation.stop-timeout";
+    return system.hasPath(key)
+            && !Set.of("off", "none").contains(system.getString(key).toLowerCase(Locale.ROOT))
+        ? Optional.of(system.getDuration(key))
+        : Optional.empty();
   }
 
   /** Returns Pekko's {@code buffer-size} if it was changed, and otherwise Troupe's own bound. */

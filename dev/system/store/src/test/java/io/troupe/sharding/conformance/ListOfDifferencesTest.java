@@ -3,6 +3,7 @@ package io.troupe.sharding.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.entity.ShardingKeys;
 import java.io.IOException;
@@ -58,7 +59,10 @@ class ListOfDifferencesTest {
   void every_key_of_pekko_is_honoured_or_reported() {
     assertThat(ConfigFactory.defaultReference().getObject("pekko.cluster.sharding").keySet())
         .containsExactlyInAnyOrderElementsOf(
-            Stream.concat(ShardingKeys.HONOURED.stream(), IGNORED.stream()).toList());
+            Stream.concat(ShardingKeys.HONOURED.stream(), IGNORED.stream())
+                .filter(key ->
+                    !(PekkoVersion.isAtLeast2() && key.equals("passivate-idle-entity-after")))
+                .toList());
   }
 
   /** A new method in Pekko needs a case, and may need a difference. */

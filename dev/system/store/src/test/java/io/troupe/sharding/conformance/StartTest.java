@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
 import java.util.Optional;
@@ -103,12 +104,15 @@ class StartTest extends Cases {
   }
 
   @Case
-  Object a_second_init_of_a_daemon_process_is_refused(Run run) {
+  Object a_second_init_of_a_daemon_process_fails_on_pekko_1_and_does_nothing_on_pekko_2(Run run) {
     Runnable init =
         () ->
             run.daemons(run.system()).init(String.class, run.typeName(), 1, n -> Behaviors.empty());
     init.run();
-    return catchThrowable(init::run).getClass();
+    Optional<Class<?>> refusal =
+        Optional.ofNullable(catchThrowable(init::run)).map(Object::getClass);
+    assertThat(refusal.isEmpty()).isEqualTo(PekkoVersion.isAtLeast2());
+    return refusal;
   }
 
   @Case
@@ -123,8 +127,10 @@ class StartTest extends Cases {
         catchThrowable(() ->
             run.daemons(run.system())
                 .init(String.class, run.typeName(), 1, n -> Behaviors.empty()));
-    assertThat(refusal).hasMessageContaining(run.typeName());
-    return refusal instanceof RuntimeException;
+    if (run.isTroupe() || !PekkoVersion.isAtLeast2()) {
+      assertThat(refusal).isInstanceOf(RuntimeException.class).hasMessageContaining(run.typeName());
+    }
+    return "runs once";
   }
 
   @Case(soak = true)

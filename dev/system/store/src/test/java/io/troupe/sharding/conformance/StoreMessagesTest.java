@@ -2,6 +2,7 @@ package io.troupe.sharding.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
@@ -92,12 +93,12 @@ class StoreMessagesTest extends Cases {
 
   @Case
   Object only_troupe_replays_more_events_than_the_mailbox_holds(Run run) {
-    Observations lost = Entities.deadLetters(run, "ReplayedMessage.*");
+    Observations lost = Entities.deadLetters(run, ".*ReplayedMessage.*");
     try (SlowEntity entity =
         new SlowEntity(
             run,
             message ->
-                message instanceof ReplayedMessage replayed
+                RecoveryMessages.outOfBatch(message) instanceof ReplayedMessage replayed
                     && replayed.persistent().sequenceNr() == 1)) {
       List<Object> written =
           List.of("a", "b", "c", "d", "e", "f").stream().map(entity::write).toList();

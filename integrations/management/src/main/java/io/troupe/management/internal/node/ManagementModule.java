@@ -1,4 +1,8 @@
 package io.troupe.management.internal.node;
+import org.apache.pekko.management.PekkoManagementSettings;
+import org.apache.pekko.http.Version;
+import io.troupe.persistence.internal.pekko.PekkoVersion;
+import io.troupe.actors.TroupeConfigurationException;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
@@ -14,6 +18,11 @@ import java.util.List;
 public final class ManagementModule implements NodeModule {
   @Override
   public List<String> check(Config config) {
+    PekkoVersion.refusalOf("Pekko HTTP", Version.class)
+        .or(() -> PekkoVersion.refusalOf("Pekko Management", PekkoManagementSettings.class))
+        .ifPresent(why -> {
+          throw new TroupeConfigurationException(why);
+        });
     ManagementSettings.read(config);
     DoctorSettings.read(config);
     return List.of();

@@ -1,4 +1,6 @@
 package io.troupe.projection.internal.pekko;
+import org.apache.pekko.projection.ProjectionId;
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.internal.pekko.PekkoFeature;
@@ -18,6 +20,10 @@ public final class ProjectionContract {
 
   /** Refuses projections unless all fits. {@link Feeds} checks each source when it is given. */
   public static void check(ActorSystem<?> system) {
+    PekkoVersion.refusalOf("Pekko Projections", ProjectionId.class)
+        .ifPresent(why -> {
+          throw new TroupeConfigurationException(why);
+        });
     PROJECTIONS.require(
         system.classicSystem(),
         why -> new TroupeConfigurationException(why + ", with Pekko Projections 1.0 or 1.1"));

@@ -1,4 +1,5 @@
 package io.troupe.sharding.internal.base.pekko;
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
 
 import java.util.Locale;
 import java.util.Objects;
@@ -70,7 +71,7 @@ public record FailedRecovery(String persistenceId, Position position, String cau
    * Returns the step that a message of a store begins; empty if the actor is not to blame for it.
    */
   static Optional<Position> positionOf(Object message) {
-    return switch (message) {
+    return switch (RecoveryMessages.outOfBatch(message)) {
       case JournalProtocol.ReplayedMessage replayed ->
           Optional.of(new Position(Step.EVENT, replayed.persistent().sequenceNr()));
       case SnapshotProtocol.LoadSnapshotResult loaded ->
@@ -83,7 +84,7 @@ public record FailedRecovery(String persistenceId, Position position, String cau
   }
 
   static Optional<Throwable> failureIn(Object message) {
-    return switch (message) {
+    return switch (RecoveryMessages.outOfBatch(message)) {
       case JournalProtocol.ReplayMessagesFailure failed -> Optional.of(failed.cause());
       case SnapshotProtocol.LoadSnapshotFailed failed -> Optional.of(failed.cause());
       default -> Optional.empty();

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.base.pekko;
 
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.tracing.Trace;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
@@ -33,8 +34,9 @@ public final class RecoveryTrace extends BehaviorInterceptor<Object, Object> {
   @Override
   public Behavior<Object> aroundReceive(
       TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
-    Trace.Scope scope = continuesRecovery(message) ? trace.enter() : () -> {};
-    if (endsRecovery(message)) {
+    Object answer = RecoveryMessages.outOfBatch(message);
+    Trace.Scope scope = continuesRecovery(answer) ? trace.enter() : () -> {};
+    if (endsRecovery(answer)) {
       trace = Trace.NONE; // a later restart is no part of the first request
     }
     try {

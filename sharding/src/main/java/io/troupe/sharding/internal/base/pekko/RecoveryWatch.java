@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.base.pekko;
 
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.typed.internal.adapter.ActorAdapter;
@@ -52,7 +53,7 @@ final class RecoveryWatch {
   /** The actor is about to handle a message. */
   void takes(Object message) {
     if (classic != null) {
-      follow(classic, message);
+      follow(classic, RecoveryMessages.outOfBatch(message));
     }
     if (message instanceof RecoveryPermitter.RecoveryPermitGranted$) {
       switch (cell.actor()) {
@@ -95,11 +96,16 @@ final class RecoveryWatch {
     last = null;
   }
 
-  /** The actor has ended. */
+  /**
+   * The actor has ended. Pekko 2 stops an actor whose handler of {@code RecoveryCompleted} throws;
+   * a cell keeps the message at which its actor has failed.
+   */
   void ended() {
     listener.unwatched();
     if (classic != null && last != null && classic.recoveryRunning()) {
       failureAt(last).ifPresent(listener::endedDuring);
+    } else if (last instanceof JournalProtocol.RecoverySuccess && cell.currentMessage() != null) {
+      failureAt(last).ifPresent(listener::failed);
     }
     classic = null;
     last = null;

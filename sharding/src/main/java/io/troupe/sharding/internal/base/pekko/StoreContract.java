@@ -23,10 +23,11 @@ public enum StoreContract {
           + " LimitedEntityRef LosslessQueue MemberProbe ObservedRegion OpenAsk PekkoRegions"
           + " RecoveryTrace RegionStatus RepliedErrors StopSignal StoreMessages UnreachableMembers"
           + " AskNames FailedRecovery LoggedRecoveries PekkoAsks RecoveryListener RecoveryWatch"
-          + " MarkingPromise RecoveryPermits",
+          + " MarkingPromise RecoveryPermits EnvelopeTags",
       system -> {
         AskNames.check(system);
         EntityLimit.check(system);
+        EnvelopeTags.check();
         MarkingPromise.check();
         PekkoRegions.check();
         LoggedRecoveries.check();

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.base.pekko;
 
 import io.troupe.persistence.internal.pekko.PekkoFeature;
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.sharding.internal.base.pekko.FailedRecovery.Position;
 import io.troupe.sharding.internal.base.pekko.FailedRecovery.Step;
 import java.lang.reflect.Field;
@@ -100,10 +101,9 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
     try {
       next = target.apply(context, message);
     } catch (Throwable thrown) {
-      onThrown(message, thrown);
-      throw thrown;
+      onThrown(message, thrown); throw thrown;
     }
-    if (isLast(message) && !Behavior.isUnhandled(next)) {
+    if (isLast(RecoveryMessages.outOfBatch(message)) && !Behavior.isUnhandled(next)) {
       onRecovered();
     }
     return next;

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.actors.spi.Feature;
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.base.pekko.CommandEffect;
@@ -55,9 +56,12 @@ final class CommandWrite implements WithRows.Source {
     this.persists = effect.kind() != CommandEffect.Kind.NONE;
     this.deletes = effect.kind() == CommandEffect.Kind.DELETE;
     ActorRef asker = asker();
-    // Without a key, a deletion is Pekko's own unless the type has effects, and replies before it
-    // counts.
-    int stored = deletes && host.type().hasEffects() ? 1 : effect.persisted().size();
+    // Without a key, a deletion is Pekko's own unless the type has effects, and Pekko 1 replies
+    // before it counts.
+    int stored =
+        deletes && (host.type().hasEffects() || PekkoVersion.isAtLeast2())
+            ? 1
+            : effect.persisted().size();
     this.replyOfState =
         asker == null
             ? null

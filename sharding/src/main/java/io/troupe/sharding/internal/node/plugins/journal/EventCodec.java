@@ -86,7 +86,8 @@ public final class EventCodec {
     return parse(record).getEvent().getTimestamp();
   }
 
-  private static EventRecord parse(ByteString record) {
+  /** Reads an EventRecord, but not the event in it. */
+  public static EventRecord parse(ByteString record) {
     try {
       return EventRecord.parseFrom(record);
     } catch (InvalidProtocolBufferException e) {

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.node.plugins.journal.Results;
 import io.troupe.sharding.internal.node.plugins.query.ShardQueries.Paging;
 import io.troupe.sharding.internal.proto.copy.CopiedJournals;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -18,9 +19,11 @@ import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.Topics;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.apache.pekko.NotUsed;
@@ -98,7 +101,7 @@ public final class EventQueries {
                   ? shards.live(shard, Topics.ofId(id), paging)
                   : ShardQueries.current(shard, paging);
             })
-        .mapConcat(item -> envelopes(item, item.getNumber()));
+        .mapConcat(item -> envelopes(item, item.getNumber(), (envelope, _) -> envelope));
   }
 
   /** Passes over numbers that have no event, because it was deleted or rejected. */
@@ -118,7 +121,12 @@ public final class EventQueries {
         .build();
   }
 
-  public Source<EventEnvelope, NotUsed> byOffset(Selection which, Offset after, boolean isLive) {
+  /** Returns what {@code withTags} makes of each envelope and of its event's tags. */
+  public <T> Source<T, NotUsed> byOffset(
+      Selection which,
+      Offset after,
+      boolean isLive,
+      BiFunction<EventEnvelope, List<String>, T> withTags) {
     Optional<ToLongFunction<CopiedJournals>> translation = translationOf(which, after);
     Source<Item, NotUsed> items =
         translation.isEmpty()
@@ -130,7 +138,7 @@ public final class EventQueries {
                         which,
                         translate(translation.get(), CopiedOffsets.journalsIn(notes)),
                         isLive));
-    return items.mapConcat(item -> envelopes(item, item.getOffset()));
+    return items.mapConcat(item -> envelopes(item, item.getOffset(), withTags));
   }
 
   /** A rollback gives projections offsets of the database, which would repeat events here. */
@@ -191,11 +199,12 @@ public final class EventQueries {
   }
 
   /** Returns the first envelope that the adapters make of an event, with its offset among all. */
-  public CompletionStage<Optional<EventEnvelope>> load(String id, long sequenceNr) {
+  public <T> CompletionStage<Optional<T>> load(
+      String id, long sequenceNr, BiFunction<EventEnvelope, List<String>, T> withTags) {
     return find(
         id,
         sequenceNr,
-        item -> envelopes(item, codec.offset(item.getBytes())).stream().findFirst());
+        item -> envelopes(item, codec.offset(item.getBytes()), withTags).stream().findFirst());
   }
 
   private <T> CompletionStage<Optional<T>> find(
@@ -217,11 +226,20 @@ public final class EventQueries {
             .thenApply(reply -> Optional.of(Results.newest(reply)).filter(number -> number > 0)));
   }
 
-  private List<EventEnvelope> envelopes(Item item, long offset) {
+  private <T> List<T> envelopes(
+      Item item, long offset, BiFunction<EventEnvelope, List<String>, T> withTags) {
     return plugins.mayBlock(() ->
         UnreadableException.naming(
             "event",
             item,
-            () -> envelopes.of(codec.decode(item.getPersistenceId(), item.getBytes()), offset)));
+            () -> {
+              EventRecord stored = EventCodec.parse(item.getBytes());
+              List<T> all = new ArrayList<>();
+              for (EventEnvelope each :
+                  envelopes.of(codec.decode(item.getPersistenceId(), stored), offset)) {
+                all.add(withTags.apply(each, stored.getEvent().getTagsList()));
+              }
+              return all;
+            }));
   }
 }
