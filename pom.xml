@@ -62,12 +62,17 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <scala.binary.version>2.13</scala.binary.version>
+    <!-- The Scala of Pekko's artifacts. -->
     <scala.version>2.13.18</scala.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
+    <!-- The latest Pekko whose BOM and test kits resolve. The profile "pekko2" runs tests on Pekko 2. -->
     <pekko.version>1.7.0</pekko.version>
+    <!-- The latest whose pekko-projection-core resolves. -->
     <pekko-projection.version>1.0.0</pekko-projection.version>
-    <pekko-http.version>1.3.0</pekko-http.version>
-    <pekko-management.version>1.1.1</pekko-management.version>
+    <!-- The latest of these three for Pekko 1. -->
+    <pekko-http.version>1.4.2</pekko-http.version>
+    <pekko-management.version>1.2.1</pekko-management.version>
+    <pekko-jdbc.version>1.1.1</pekko-jdbc.version>
     <micrometer.version>1.18.1</micrometer.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <rocksdb.version>11.14.0</rocksdb.version>
@@ -77,7 +82,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <netty.version>4.2.22.Final</netty.version>
     <tink.version>1.24.0</tink.version>
-    <lz4.version>1.14.1</lz4.version>
+    <lz4.version>1.17.1</lz4.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-codec.version>1.23.0</commons-codec.version>
@@ -987,6 +992,74 @@
         <module>dev/mover</module>
         <module>dev/traces</module>
       </modules>
+    </profile>
+
+    <!--
+      Compiles and runs tests on Pekko 2, against the installed libraries: choose modules below dev
+      with -pl, and dev/pekko2 among them. See docs/internals/testing.md.
+    -->
+    <profile>
+      <id>pekko2</id>
+      <modules>
+        <module>dev/pekko2</module>
+      </modules>
+      <properties>
+        <pekko.version>2.1.0</pekko.version>
+        <pekko-http.version>2.0.1</pekko-http.version>
+        <pekko-management.version>2.0.0</pekko-management.version>
+        <pekko-jdbc.version>2.0.0</pekko-jdbc.version>
+        <!-- The test kits of Pekko 2 do not resolve. dev/pekko2 lets these run on it. -->
+        <pekko-testkit.version>1.7.0</pekko-testkit.version>
+      </properties>
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <groupId>org.apache.pekko</groupId>
+            <artifactId>pekko-actor-testkit-typed_2.13</artifactId>
+            <version>${pekko-testkit.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>org.apache.pekko</groupId>
+            <artifactId>pekko-stream-testkit_2.13</artifactId>
+            <version>${pekko-testkit.version}</version>
+          </dependency>
+          <dependency>
+            <groupId>org.apache.pekko</groupId>
+            <artifactId>pekko-testkit_2.13</artifactId>
+            <version>${pekko-testkit.version}</version>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
+      <build>
+        <!-- Apart from the default build, whose classes are for another version of Pekko. -->
+        <directory>${project.basedir}/target/pekko2</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- Pekko 2 deprecates some of what the tests use. -->
+              <compilerArgs combine.self="override"/>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <additionalClasspathElements>
+                <element>${maven.multiModuleProjectDirectory}/dev/pekko2/target/pekko2/classes</element>
+              </additionalClasspathElements>
+              <!--
+                Also for the JVMs that tests start. Artery needs the first option, and the test kits the
+                second. Pekko2Test checks the version of all else.
+              -->
+              <environmentVariables>
+                <JDK_JAVA_OPTIONS>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED -Dpekko.fail-mixed-versions=off</JDK_JAVA_OPTIONS>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- The benchmarks bring their rivals with them, so the default build leaves them out. -->

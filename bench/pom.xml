@@ -21,8 +21,6 @@
     <sofajraft.version>1.4.1</sofajraft.version>
     <jgroups.raft.version>1.1.6.Final</jgroups.raft.version>
     <sofajraft.protobuf.version>3.25.5</sofajraft.protobuf.version>
-    <asm.version>9.7.1</asm.version>
-    <pekko.persistence.jdbc.version>1.1.1</pekko.persistence.jdbc.version>
     <postgresql.version>42.7.15</postgresql.version>
     <sofajraft.netty.version>4.1.141.Final</sofajraft.netty.version>
     <jmh.version>1.37</jmh.version>
@@ -32,7 +30,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <!-- SOFAJRaft asks for 4.1.42 of 2019, with everything in one jar. -->
+        <!-- SOFAJRaft asks for 4.1.42 of 2019, with everything in one jar. It is written for Netty 4.1. -->
         <groupId>io.netty</groupId>
         <artifactId>netty-all</artifactId>
         <version>${sofajraft.netty.version}</version>
@@ -47,12 +45,6 @@
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
         <version>${sofajraft.protobuf.version}</version>
-      </dependency>
-      <dependency>
-        <!-- SOFAJRaft asks for 6.0, Pekko's lmdbjava for 9.7.1. -->
-        <groupId>org.ow2.asm</groupId>
-        <artifactId>asm</artifactId>
-        <version>${asm.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -140,7 +132,7 @@
       <!-- A rival of the sharded store. -->
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-jdbc_${scala.binary.version}</artifactId>
-      <version>${pekko.persistence.jdbc.version}</version>
+      <version>${pekko-jdbc.version}</version>
     </dependency>
 
     <dependency>

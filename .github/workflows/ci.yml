@@ -22,7 +22,7 @@ jobs:
     outputs:
       commands: ${{ steps.list.outputs.commands }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - id: list
@@ -43,11 +43,11 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ matrix.command == 'run' && 60 || 300 }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the tests build earlier releases from the history
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -57,7 +57,7 @@ jobs:
           mvn -B -ntp -N -Denforcer.skip dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory="$RUNNER_TEMP"
           echo "$RUNNER_TEMP/apache-maven-3.10.3/bin" >> "$GITHUB_PATH"
       - name: Keep the jars of the releases
-        uses: actions/cache@v4
+        uses: actions/cache@v6
         with:
           path: ~/.cache/troupe/releases
           key: releases-${{ hashFiles('dev/compatibility/build-releases') }}
@@ -66,13 +66,13 @@ jobs:
       - name: Allow user namespaces, which Ubuntu restricts, for small volumes and real networks
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - if: matrix.command == 'full s3' || matrix.command == 'full kubernetes'
-        uses: mamba-org/setup-micromamba@v2
+        uses: mamba-org/setup-micromamba@v3
       - run: .ci/${{ matrix.command }}
       - name: Keep Troupe's own artifacts out of the cache
         run: rm -rf ~/.m2/repository/io/troupe
       - name: Keep the test reports, which have the seeds
         if: failure() || cancelled() # a job that runs out of time has not printed its steps' output
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: test-reports-${{ strategy.job-index }}
           path: |

@@ -58,7 +58,7 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-jdbc_${scala.binary.version}</artifactId>
-      <version>1.1.1</version>
+      <version>${pekko-jdbc.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -140,6 +140,28 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The plugin for R2DBC resolves only for Pekko 2. -->
+    <profile>
+      <id>pekko2</id>
+      <properties>
+        <!-- The plugin's pool and the driver ask for different versions of Reactor and Netty. -->
+        <enforcer.skipRules>dependencyConvergence</enforcer.skipRules>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-persistence-r2dbc_2.13</artifactId>
+          <version>2.0.0</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.postgresql</groupId>
+          <artifactId>r2dbc-postgresql</artifactId>
+          <version>1.1.4.RELEASE</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
     </profile>
     <!-- The oldest Pekko on which Troupe has queries, with the Jackson that it brings. -->
     <profile>

@@ -22,6 +22,11 @@
     <module>refused-pekko</module>
     <module>old-slf4j</module>
     <module>scala3</module>
+    <module>pekko2</module>
+    <module>pekko2-scala</module>
+    <module>pekko2-scala3</module>
+    <module>pekko2-tutorial</module>
+    <module>tutorial</module>
     <module>shaded</module>
     <module>spring-boot</module>
     <module>play</module>
@@ -33,6 +38,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <troupe.version>0.1.0-SNAPSHOT</troupe.version>
+    <!-- The Pekko that Troupe brings. -->
     <pekko.version>1.7.0</pekko.version>
     <scala.binary.version>2.13</scala.binary.version>
   </properties>

@@ -12,6 +12,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- The Pekko that Troupe brings. docs/build/setups.md says what Pekko 2 needs. -->
     <pekko.version>1.7.0</pekko.version>
     <troupe.version>0.1.0-SNAPSHOT</troupe.version>
   </properties>
@@ -66,6 +67,7 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-jdbc_2.13</artifactId>
+      <!-- The latest for Pekko 1. -->
       <version>1.1.1</version>
     </dependency>
 
@@ -130,8 +132,8 @@
     <profile>
       <id>kubernetes</id>
       <properties>
-        <!-- pekko-discovery must have the version of the rest of Pekko. -->
-        <pekko.version>1.2.1</pekko.version>
+        <!-- pekko-discovery must have the version of the rest of Pekko, and that of 1.7 does not resolve. -->
+        <pekko.version>1.6.0</pekko.version>
       </properties>
       <!-- Pekko HTTP and Jackson must each have one version, too. -->
       <dependencyManagement>
@@ -139,6 +141,7 @@
           <dependency>
             <groupId>org.apache.pekko</groupId>
             <artifactId>pekko-http-bom_2.13</artifactId>
+            <!-- The latest BOM that resolves. -->
             <version>1.3.0</version>
             <type>pom</type>
             <scope>import</scope>
@@ -146,21 +149,10 @@
           <dependency>
             <groupId>com.fasterxml.jackson</groupId>
             <artifactId>jackson-bom</artifactId>
-            <version>2.19.2</version>
+            <!-- The minor version of pekko-serialization-jackson. -->
+            <version>2.21.10</version>
             <type>pom</type>
             <scope>import</scope>
-          </dependency>
-          <!-- This Pekko asks for org.lz4, which gets no more fixes. troupe-sharding brings its successor. -->
-          <dependency>
-            <groupId>org.apache.pekko</groupId>
-            <artifactId>pekko-serialization-jackson_2.13</artifactId>
-            <version>${pekko.version}</version>
-            <exclusions>
-              <exclusion>
-                <groupId>org.lz4</groupId>
-                <artifactId>lz4-java</artifactId>
-              </exclusion>
-            </exclusions>
           </dependency>
         </dependencies>
       </dependencyManagement>
@@ -173,7 +165,8 @@
         <dependency>
           <groupId>org.apache.pekko</groupId>
           <artifactId>pekko-management-cluster-bootstrap_2.13</artifactId>
-          <version>1.1.1</version>
+          <!-- The version of Pekko Management that troupe-management brings. -->
+          <version>1.2.1</version>
         </dependency>
         <dependency>
           <groupId>org.apache.pekko</groupId>

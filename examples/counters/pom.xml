@@ -12,6 +12,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- The Pekko that Troupe brings. docs/build/setups.md says what Pekko 2 needs. -->
     <pekko.version>1.7.0</pekko.version>
     <troupe.version>0.1.0-SNAPSHOT</troupe.version>
   </properties>
@@ -45,11 +46,13 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-jdbc_2.13</artifactId>
+      <!-- The latest for Pekko 1. -->
       <version>1.1.1</version>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-projection-eventsourced_2.13</artifactId>
+      <!-- The latest whose pekko-projection-core resolves. -->
       <version>1.0.0</version>
     </dependency>
     <dependency>

@@ -12,6 +12,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- The Pekko that Troupe brings. docs/build/setups.md says what Pekko 2 needs. -->
     <pekko.version>1.7.0</pekko.version>
     <troupe.version>0.1.0-SNAPSHOT</troupe.version>
   </properties>

@@ -13,6 +13,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <troupe.version>0.1.0-SNAPSHOT</troupe.version>
+    <!-- The Pekko that Troupe brings. docs/build/setups.md says what Pekko 2 needs. -->
     <pekko.version>1.7.0</pekko.version>
     <scala.version>2.13.18</scala.version>
   </properties>
@@ -82,6 +83,7 @@
       <plugin>
         <groupId>net.alchim31.maven</groupId>
         <artifactId>scala-maven-plugin</artifactId>
+        <!-- The Zinc of 4.10.3 does not resolve. -->
         <version>4.10.2</version>
         <configuration>
           <scalaVersion>${scala.version}</scalaVersion>

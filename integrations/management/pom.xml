@@ -57,7 +57,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <!-- The minor version of pekko-serialization-jackson, whose Scala module refuses any other. -->
-      <version>2.21.9</version>
+      <version>2.21.10</version>
     </dependency>
 
     <dependency>

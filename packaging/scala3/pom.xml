@@ -29,8 +29,8 @@
 
   <properties>
     <scala.binary.version>3</scala.binary.version>
-    <!-- The one version that is tested on Scala 3; see docs/build/setups.md. -->
-    <pekko.version>1.1.3</pekko.version>
+    <!-- The latest version whose artifacts for Scala 3 all resolve. -->
+    <pekko.version>1.4.0</pekko.version>
   </properties>
 
   <dependencyManagement>
@@ -38,7 +38,8 @@
       <dependency>
         <groupId>org.scala-lang</groupId>
         <artifactId>scala3-library_3</artifactId>
-        <version>3.3.4</version>
+        <!-- The line of long-term support, so that an application may use any later Scala. -->
+        <version>3.3.9</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -14,7 +14,7 @@
   <artifactId>play</artifactId>
 
   <properties>
-    <play.version>3.0.11</play.version>
+    <play.version>3.0.12</play.version>
   </properties>
 
   <!-- Play brings older versions of these, and of Pekko, whose BOM the parent imports. -->
@@ -23,6 +23,7 @@
       <dependency>
         <groupId>org.apache.pekko</groupId>
         <artifactId>pekko-http-bom_2.13</artifactId>
+        <!-- The latest BOM that resolves. -->
         <version>1.3.0</version>
         <type>pom</type>
         <scope>import</scope>
@@ -30,7 +31,8 @@
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
-        <version>2.21.9</version>
+        <!-- The minor version of pekko-serialization-jackson. -->
+        <version>2.21.10</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

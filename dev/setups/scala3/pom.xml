@@ -13,8 +13,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <troupe.version>0.1.0-SNAPSHOT</troupe.version>
-    <pekko.version>1.1.3</pekko.version>
-    <scala.version>3.3.7</scala.version>
+    <!-- As troupe-sharding-scala3 brings it. -->
+    <pekko.version>1.4.0</pekko.version>
+    <scala.version>3.10.1</scala.version>
   </properties>
 
   <dependencies>
@@ -70,6 +71,7 @@
       <plugin>
         <groupId>net.alchim31.maven</groupId>
         <artifactId>scala-maven-plugin</artifactId>
+        <!-- The Zinc of 4.10.3 does not resolve. -->
         <version>4.10.2</version>
         <configuration>
           <scalaVersion>${scala.version}</scalaVersion>

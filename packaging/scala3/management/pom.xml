@@ -61,7 +61,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>2.17.3</version>
+      <version>2.20.2</version>
     </dependency>
   </dependencies>
 </project>

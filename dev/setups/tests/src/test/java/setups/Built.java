@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 
 /** The files that the other modules have built. */
 final class Built {
+  /** The option of the JVM that Artery needs in Pekko 2. */
+  static final String FOR_PEKKO_2 = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED";
+
   private Built() {}
 
   static String file(String module, String name) {

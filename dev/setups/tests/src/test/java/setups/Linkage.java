@@ -41,7 +41,7 @@ import org.objectweb.asm.tree.TypeInsnNode;
  * classes and members, members that are private or of another kind, and abstract methods that a
  * class lacks. It does not see reflection, and leaves the members of the JDK to the compiler.
  */
-final class Linkage implements AutoCloseable {
+public final class Linkage implements AutoCloseable {
   private final URLClassLoader files;
   private final Map<String, Optional<Declared>> declared = new HashMap<>();
   private final Set<String> faults = new TreeSet<>();
@@ -49,7 +49,7 @@ final class Linkage implements AutoCloseable {
   /** A class, with the access flags of its members by name and descriptor. */
   private record Declared(int access, List<String> parents, Map<String, Integer> members) {}
 
-  Linkage(List<String> classPath) throws IOException {
+  public Linkage(List<String> classPath) throws IOException {
     List<URL> urls = new ArrayList<>();
     for (String jar : classPath) {
       urls.add(Path.of(jar).toUri().toURL());
@@ -58,7 +58,7 @@ final class Linkage implements AutoCloseable {
   }
 
   /** Returns one line for each fault in the classes of a jar. */
-  List<String> faultsOf(String jar) throws IOException {
+  public List<String> faultsOf(String jar) throws IOException {
     faults.clear();
     try (ZipFile zip = new ZipFile(jar)) {
       for (ZipEntry entry : Collections.list(zip.entries())) {

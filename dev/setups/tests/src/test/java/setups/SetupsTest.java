@@ -1,4 +1,6 @@
 package setups;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static java.util.stream.Collectors.partitioningBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -116,9 +118,9 @@ class SetupsTest {
 
     assertThat(ended.output()).containsPattern("TroupeConfigurationException.*1\\.0\\.2");
     // The message names the range whose two ends these tests try.
-    assertThat(classPath("trial")).contains("pekko-actor_2.13-1.7.0");
+    assertThat(classPath("pekko2-scala")).contains("pekko-actor_2.13-2.1.0");
     assertThat(ended.output())
-        .contains("1.1.3 to 1.7.0")
+        .contains("1.1.3 to 2.1.0")
         .doesNotContain("NoSuchMethod", "NoClassDefFound");
     assertThat(ended.exitCode()).isNotZero();
   }
@@ -129,6 +131,39 @@ class SetupsTest {
 
     String classPath = classPath("scala3", jar("scala3"), jar("trial"));
     passes(THIS_JDK, WITHOUT_PROJECTION, "-cp", classPath, TRIAL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pekko2-scala", "pekko2-scala3"})
+  void it_runs_on_pekko_2(String setup) throws Exception {
+    String classPath = classPath(setup, jar(setup), jar("trial"));
+
+    passes(THIS_JDK, Built.FOR_PEKKO_2, WITHOUT_PROJECTION, "-cp", classPath, TRIAL);
+  }
+
+  @Test
+  void pekko_2_is_refused_by_name_beside_the_pekko_http_of_pekko_1() throws Exception {
+    String[] old =
+        libraries("tutorial").stream()
+            .filter(it -> Built.name(it).matches("pekko-(http|parsing|management).*"))
+            .toArray(String[]::new);
+    String classPath =
+        Built.join(
+            List.of(Built.join(List.of(old)), classPath("pekko2-tutorial", jar("pekko2-tutorial"))));
+
+    Ended ended =
+        run(
+            THIS_JDK,
+            Built.FOR_PEKKO_2,
+            "-Dpekko.remote.artery.canonical.port=0",
+            "-cp",
+            classPath,
+            "seats.Node");
+
+    assertThat(ended.output())
+        .contains("does not run on Pekko 2.1.0: depend on Pekko HTTP 2.x")
+        .doesNotContain("NoSuchMethod", "NoClassDefFound");
+    assertThat(ended.exitCode()).isNotZero();
   }
 
   @Test

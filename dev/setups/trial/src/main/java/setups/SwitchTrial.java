@@ -5,8 +5,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.scaladsl.adapter.PropsAdapter;
 import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -49,7 +50,7 @@ final class SwitchTrial {
           }
         };
     ClusterSharding.get(system).init(Entity.of(TYPED, any -> actor));
-    classic(system).start("classic", Adapter.props(() -> actor), extractor);
+    classic(system).start("classic", PropsAdapter.apply(() -> actor, Props.empty()), extractor);
     ShardedDaemonProcess.get(system).init(String.class, "daemon", 1, number -> actor);
     ClusterSingleton.get(system).init(SingletonActor.of(actor, "singleton"));
   }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A migration from the tables of R2DBC, and back. The plugins do not run: SQL writes and reads the
- * tables by their rules.
+ * tables by their rules, also those of projections. {@link PluginsOfPekko2Test} runs the plugins.
  */
 @Tag("full")
 @Tag("postgres")
@@ -45,11 +45,11 @@ class R2dbcMigrationTest {
       }
       """;
 
-  private static final String TABLES =
+  static final String TABLES =
       """
       CREATE TABLE event_journal (slice int NOT NULL, entity_type text NOT NULL, persistence_id text, seq_nr bigint,
         db_timestamp timestamptz NOT NULL, event_ser_id int NOT NULL, event_ser_manifest text NOT NULL,
-        event_payload bytea NOT NULL, deleted boolean NOT NULL, writer text NOT NULL, adapter_manifest text, tags text array,
+        event_payload bytea NOT NULL, deleted boolean NOT NULL DEFAULT false, writer text NOT NULL, adapter_manifest text, tags text array,
         meta_ser_id int, meta_ser_manifest text, meta_payload bytea, PRIMARY KEY (persistence_id, seq_nr));
       CREATE TABLE snapshot (slice int NOT NULL, entity_type text NOT NULL, persistence_id text PRIMARY KEY, seq_nr bigint NOT NULL,
         write_timestamp bigint NOT NULL, ser_id int NOT NULL, ser_manifest text NOT NULL, snapshot bytea NOT NULL,

@@ -1,0 +1,3 @@
+<configuration>
+  <include resource="io/troupe/testing/logback.xml"/>
+</configuration>
