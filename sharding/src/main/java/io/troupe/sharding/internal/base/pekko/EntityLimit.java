@@ -1,11 +1,10 @@
 package io.troupe.sharding.internal.base.pekko;
 
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
-import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.internal.EntityPassivationStrategy;
 import org.jspecify.annotations.Nullable;
@@ -42,25 +41,31 @@ public final class EntityLimit {
   }
 
   /** Throws if this version of Pekko does not fit. */
-  static void check(ActorSystem system) {
-    new EntityLimit(ClusterShardingSettings.create(system)).set(1);
+  static void check() throws ReflectiveOperationException {
+    if (factory().getParameterCount() > 1) {
+      clocks();
+    }
   }
 
-  /** Pekko 2 also asks for a clock. Pekko 1 uses the one that is given here. */
+  private static Method factory() throws NoSuchMethodException {
+    return PekkoVersion.isAtLeast2()
+        ? EntityPassivationStrategy.class.getMethod(
+            "apply", ClusterShardingSettings.class, Function0.class)
+        : EntityPassivationStrategy.class.getMethod("apply", ClusterShardingSettings.class);
+  }
+
+  /** Pekko 2 asks for a clock. This is the one that Pekko 1 uses. */
+  private static Function0<Object> clocks() throws ReflectiveOperationException {
+    Object clock = Class.forName("org.apache.pekko.util.NanoClock").getConstructor().newInstance();
+    return () -> clock;
+  }
+
   private static EntityPassivationStrategy strategyFor(ClusterShardingSettings settings) {
-    Method apply =
-        Stream.of(EntityPassivationStrategy.class.getMethods())
-            .filter(it -> it.getName().equals("apply"))
-            .findAny()
-            .orElseThrow(() -> new NoSuchMethodError("EntityPassivationStrategy.apply"));
     try {
-      if (apply.getParameterCount() == 1) {
-        return (EntityPassivationStrategy) apply.invoke(null, settings);
-      }
-      Object clock =
-          Class.forName("org.apache.pekko.util.NanoClock").getConstructor().newInstance();
-      Function0<Object> clocks = () -> clock;
-      return (EntityPassivationStrategy) apply.invoke(null, settings, clocks);
+      return (EntityPassivationStrategy)
+          (PekkoVersion.isAtLeast2()
+              ? factory().invoke(null, settings, clocks())
+              : factory().invoke(null, settings));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("a passivation strategy cannot be made: " + e, e);
     }

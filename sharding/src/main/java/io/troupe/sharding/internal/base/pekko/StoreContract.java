@@ -26,7 +26,7 @@ public enum StoreContract {
           + " MarkingPromise RecoveryPermits EnvelopeTags",
       system -> {
         AskNames.check(system);
-        EntityLimit.check(system);
+        EntityLimit.check();
         EnvelopeTags.check();
         MarkingPromise.check();
         PekkoRegions.check();
