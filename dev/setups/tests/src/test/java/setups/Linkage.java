@@ -86,9 +86,8 @@ public final class Linkage implements AutoCloseable {
     Map<String, Boolean> isImplemented = new HashMap<>();
     for (String ancestor : ancestry(user.name)) {
       membersOf(ancestor)
-          .forEach(
-              (member, access) ->
-                  isImplemented.merge(member, !has(access, ACC_ABSTRACT), Boolean::logicalOr));
+          .forEach((member, access) ->
+              isImplemented.merge(member, !has(access, ACC_ABSTRACT), Boolean::logicalOr));
     }
     isImplemented.values().removeIf(it -> it);
     isImplemented.keySet().forEach(member -> fault(user.name, "does not implement", member));

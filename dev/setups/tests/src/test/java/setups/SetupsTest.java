@@ -1,6 +1,4 @@
 package setups;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static java.util.stream.Collectors.partitioningBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Starts the service in a JVM of its own, once for each row of the table in docs/build/setups.md.
@@ -149,7 +149,8 @@ class SetupsTest {
             .toArray(String[]::new);
     String classPath =
         Built.join(
-            List.of(Built.join(List.of(old)), classPath("pekko2-tutorial", jar("pekko2-tutorial"))));
+            List.of(
+                Built.join(List.of(old)), classPath("pekko2-tutorial", jar("pekko2-tutorial"))));
 
     Ended ended =
         run(

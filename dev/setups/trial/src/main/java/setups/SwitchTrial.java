@@ -37,11 +37,10 @@ final class SwitchTrial {
 
   void start(ActorSystem<?> system) {
     Behavior<String> actor =
-        Behaviors.setup(
-            context -> {
-              regions.add(context.getSelf().path().parent().parent().name());
-              return Behaviors.ignore();
-            });
+        Behaviors.setup(context -> {
+          regions.add(context.getSelf().path().parent().parent().name());
+          return Behaviors.ignore();
+        });
     ShardRegion.MessageExtractor extractor =
         new ShardRegion.HashCodeMessageExtractor(1) {
           @Override

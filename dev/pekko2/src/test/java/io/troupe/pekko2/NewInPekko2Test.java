@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.projection.internal.pekko.ProjectionContract;
 import io.troupe.sharding.ReplicatedDaemonProcess;
-import io.troupe.sharding.StoreMetrics;
+import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.troupe.management.internal.node;
-import org.apache.pekko.management.PekkoManagementSettings;
-import org.apache.pekko.http.Version;
-import io.troupe.persistence.internal.pekko.PekkoVersion;
-import io.troupe.actors.TroupeConfigurationException;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.management.internal.doctor.DoctorSettings;
 import io.troupe.management.internal.security.Exposure;
 import io.troupe.management.internal.security.OwnToken;
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.pekko.http.Version;
+import org.apache.pekko.management.PekkoManagementSettings;
 
 /** Has {@code troupe.management} checked with Troupe's other settings, before a file is written. */
 public final class ManagementModule implements NodeModule {

@@ -1,10 +1,10 @@
 package io.troupe.projection.internal.pekko;
-import org.apache.pekko.projection.ProjectionId;
-import io.troupe.persistence.internal.pekko.PekkoVersion;
 
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.internal.pekko.PekkoFeature;
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.projection.ProjectionId;
 
 /** The internals that Troupe needs of Pekko Projections, which has versions of its own. */
 public final class ProjectionContract {

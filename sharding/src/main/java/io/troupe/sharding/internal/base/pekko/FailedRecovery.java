@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.base.pekko;
-import io.troupe.persistence.internal.pekko.RecoveryMessages;
 
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;

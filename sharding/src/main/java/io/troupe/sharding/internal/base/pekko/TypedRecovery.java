@@ -101,7 +101,8 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
     try {
       next = target.apply(context, message);
     } catch (Throwable thrown) {
-      onThrown(message, thrown); throw thrown;
+      onThrown(message, thrown);
+      throw thrown;
     }
     if (isLast(RecoveryMessages.outOfBatch(message)) && !Behavior.isUnhandled(next)) {
       onRecovered();
