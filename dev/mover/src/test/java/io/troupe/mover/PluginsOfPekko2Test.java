@@ -107,7 +107,9 @@ class PluginsOfPekko2Test {
         old.ledgers().deleteState("STATE|b");
         written = recovered(old);
         done(next.cutOver(Option.UNVERIFIED));
-        assertThatThrownBy(() -> writeLate(old)).hasStackTraceContaining("stop this node");
+        // R2DBC's plugin reports each broken constraint as a state that exists.
+        assertThatThrownBy(() -> writeLate(old))
+            .hasMessageFindingMatch("fenced_as_the_data_has_moved|Insert failed");
       }
       assertThat(recovered(next)).isEqualTo(written);
 

@@ -294,6 +294,7 @@ public final class ReplacedPlugins {
                     || DerivedPlugins.isReplicated(config, kind.defaultId(config)))
             .flatMap(kind -> ConfiguredPlugins.withData(config, loader, kind).stream())
             .filter(id -> !id.startsWith(REAL) && !named.contains(id))
+            .filter(id -> !isOtherWriterOfR2dbc(config, id))
             .toList();
     if (behind.isEmpty()) {
       return;
@@ -310,6 +311,16 @@ public final class ReplacedPlugins {
                 String.join(", ", behind),
                 toReplace,
                 lineWith(settings, SwitchSettings.LEAVE, names)));
+  }
+
+  /** Version 2 of R2DBC's plugin has a second journal, by default on the table of the first. */
+  private static boolean isOtherWriterOfR2dbc(Config config, String id) {
+    String first = "pekko.persistence.r2dbc.journal";
+    return id.equals("pekko.persistence.r2dbc.batched-journal")
+        && Stream.of(".table", ".schema", ".use-connection-factory")
+            .allMatch(key ->
+                config.hasPath(first + key)
+                    && config.getValue(first + key).equals(config.getValue(id + key)));
   }
 
   /** Returns whether the default journal is that of a test, which has no data to keep. */
