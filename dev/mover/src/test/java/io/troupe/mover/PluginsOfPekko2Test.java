@@ -75,7 +75,7 @@ class PluginsOfPekko2Test {
             URI.create(url.substring("jdbc:".length())).getPort(), Ledgers.ADAPTERS.strip());
     String old = Shop.settings(url) + r2dbc + R2DBC_BY_DEFAULT;
 
-    moveThereAndBack(old, r2dbc + "troupe.sharding.switch.replaces = [r2dbc, -jdbc]");
+    moveThereAndBack(old, r2dbc + "troupe.sharding.switch.replaces = [r2dbc, -jdbc]", false);
 
     try (ShopNode back = ShopNode.start(old)) {
       List<String> all =
@@ -93,11 +93,16 @@ class PluginsOfPekko2Test {
       await(SchemaUtils.createIfNotExists(first.system()));
     }
 
-    moveThereAndBack(Shop.settings(url), "troupe.sharding.switch.replaces = [jdbc, -r2dbc]");
+    moveThereAndBack(Shop.settings(url), "troupe.sharding.switch.replaces = [jdbc, -r2dbc]", true);
   }
 
-  /** Each id gets two amounts before and two during the copy, two on Troupe, and two afterwards. */
-  private void moveThereAndBack(String onDatabase, String onTroupe) {
+  /**
+   * Each id gets two amounts before and two during the copy, two on Troupe, and two afterwards.
+   *
+   * @param hasManifests whether the plugin gives event adapters their manifests. If not, they read
+   *     each amount as euros, also those that Troupe has written
+   */
+  private void moveThereAndBack(String onDatabase, String onTroupe, boolean hasManifests) {
     Map<String, Ledger> written;
     try (ShopNode next = ShopNode.switched(url, data, onTroupe)) {
       try (ShopNode old = ShopNode.start(onDatabase)) {
@@ -119,9 +124,16 @@ class PluginsOfPekko2Test {
       assertThat(done(next.rollBack()).refused()).isEmpty();
     }
     try (ShopNode back = ShopNode.start(onDatabase)) {
-      assertThat(recovered(back)).isEqualTo(written);
+      for (String id : IDS) {
+        boolean isAlike = hasManifests || Kind.of(id).isState();
+        assertThat(back.ledgers().recover(id))
+            .usingRecursiveComparison()
+            .ignoringFields(isAlike ? new String[0] : new String[] {"amounts"})
+            .isEqualTo(written.get(id));
+      }
       write(back, 7);
-      assertThat(back.ledgers().recover("CENTS|a").amounts()).isEqualTo("1 2 3 4 5 6 7 8 ");
+      assertThat(back.ledgers().recover("CENTS|a").amounts())
+          .isEqualTo("1 2 3 4 5 6 7 8 ".replace(" ", hasManifests ? " " : "00 "));
     }
   }
 
