@@ -9,14 +9,19 @@ import org.apache.pekko.Version;
 public final class PekkoVersion {
   private static final String OLDEST = "1.1.3";
 
-  /** The build checks that Troupe links with {@link #OLDEST} and with this version. */
-  private static final String NEWEST = "1.7.0";
-
   private static final String OLDEST_WITH_QUERIES = "1.2.0";
 
-  private static final String INCOMPATIBLE = "2.0.0";
+  /** Troupe is compiled with this version. The build checks that it links with all named here. */
+  private static final String BUILD = "1.7.0";
+
+  private static final String NEWEST = "2.1.0";
+
+  /** Pekko keeps binary compatibility only within a major version. */
+  private static final String INCOMPATIBLE = "3.0.0";
 
   static final String FIX = "use Pekko " + OLDEST + " to " + NEWEST;
+
+  private static final boolean IS_AT_LEAST_2 = compareWith("2.0.0") >= 0;
 
   private PekkoVersion() {}
 
@@ -33,6 +38,22 @@ public final class PekkoVersion {
   }
 
   /**
+   * Returns why a project of Pekko that has versions of its own does not run on this Pekko: their
+   * major versions must be equal. Empty if it does, or if its jar does not tell its version.
+   *
+   * @param member any class of the project
+   */
+  public static Optional<String> refusalOf(String project, Class<?> member) {
+    int major = numbersOf(Version.current())[0];
+    return Optional.ofNullable(member.getPackage().getImplementationVersion())
+        .filter(_ -> String.valueOf(member.getPackage().getImplementationTitle()).contains("ekko"))
+        .filter(version -> !version.startsWith(major + "."))
+        .map(version ->
+            "%1$s %2$s does not run on Pekko %3$s: depend on %1$s %4$s.x"
+                .formatted(project, version, Version.current(), major));
+  }
+
+  /**
    * Throws on a Pekko that lacks an interface of Troupe's read journals. Call it before such a
    * class is loaded, as Pekko ends the JVM for a {@link LinkageError}. The caller's class must not
    * convert a read journal to another of Troupe's types: the JVM's verifier would load both.
@@ -45,8 +66,13 @@ public final class PekkoVersion {
     }
   }
 
+  /** Returns whether this is Pekko 2, where Troupe follows what that version does differently. */
+  public static boolean isAtLeast2() {
+    return IS_AT_LEAST_2;
+  }
+
   static boolean isNewerThanTheBuild() {
-    return compareWith(NEWEST) > 0;
+    return compareWith(BUILD) > 0;
   }
 
   private static int compareWith(String other) {

@@ -1,19 +1,28 @@
 package io.troupe.management.internal.node;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.management.internal.doctor.DoctorSettings;
 import io.troupe.management.internal.security.Exposure;
 import io.troupe.management.internal.security.OwnToken;
+import io.troupe.persistence.internal.pekko.PekkoVersion;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.pekko.http.Version;
+import org.apache.pekko.management.PekkoManagementSettings;
 
 /** Has {@code troupe.management} checked with Troupe's other settings, before a file is written. */
 public final class ManagementModule implements NodeModule {
   @Override
   public List<String> check(Config config) {
+    PekkoVersion.refusalOf("Pekko HTTP", Version.class)
+        .or(() -> PekkoVersion.refusalOf("Pekko Management", PekkoManagementSettings.class))
+        .ifPresent(why -> {
+          throw new TroupeConfigurationException(why);
+        });
     ManagementSettings.read(config);
     DoctorSettings.read(config);
     return List.of();

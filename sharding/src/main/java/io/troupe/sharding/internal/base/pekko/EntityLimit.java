@@ -1,11 +1,14 @@
 package io.troupe.sharding.internal.base.pekko;
 
+import io.troupe.persistence.internal.pekko.PekkoVersion;
+import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.internal.EntityPassivationStrategy;
 import org.jspecify.annotations.Nullable;
+import scala.Function0;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
@@ -32,9 +35,40 @@ public final class EntityLimit {
     }
     this.limit = limit;
     if (strategy == null) {
-      strategy = EntityPassivationStrategy.apply(withPolicy(settings));
+      strategy = strategyFor(withPolicy(settings));
     }
     excess.addAll(CollectionConverters.asJava(strategy.limitUpdated(limit)));
+  }
+
+  /** Throws if this version of Pekko does not fit. */
+  static void check() throws ReflectiveOperationException {
+    if (factory().getParameterCount() > 1) {
+      clocks();
+    }
+  }
+
+  private static Method factory() throws NoSuchMethodException {
+    return PekkoVersion.isAtLeast2()
+        ? EntityPassivationStrategy.class.getMethod(
+            "apply", ClusterShardingSettings.class, Function0.class)
+        : EntityPassivationStrategy.class.getMethod("apply", ClusterShardingSettings.class);
+  }
+
+  /** Pekko 2 asks for a clock. This is the one that Pekko 1 uses. */
+  private static Function0<Object> clocks() throws ReflectiveOperationException {
+    Object clock = Class.forName("org.apache.pekko.util.NanoClock").getConstructor().newInstance();
+    return () -> clock;
+  }
+
+  private static EntityPassivationStrategy strategyFor(ClusterShardingSettings settings) {
+    try {
+      return (EntityPassivationStrategy)
+          (PekkoVersion.isAtLeast2()
+              ? factory().invoke(null, settings, clocks())
+              : factory().invoke(null, settings));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("a passivation strategy cannot be made: " + e, e);
+    }
   }
 
   /** Pekko would ignore a limit that has no replacement policy. */

@@ -23,9 +23,11 @@ public enum StoreContract {
           + " LimitedEntityRef LosslessQueue MemberProbe ObservedRegion OpenAsk PekkoRegions"
           + " RecoveryTrace RegionStatus RepliedErrors StopSignal StoreMessages UnreachableMembers"
           + " AskNames FailedRecovery LoggedRecoveries PekkoAsks RecoveryListener RecoveryWatch"
-          + " MarkingPromise RecoveryPermits",
+          + " MarkingPromise RecoveryPermits EnvelopeTags",
       system -> {
         AskNames.check(system);
+        EntityLimit.check();
+        EnvelopeTags.check();
         MarkingPromise.check();
         PekkoRegions.check();
         LoggedRecoveries.check();
@@ -33,6 +35,11 @@ public enum StoreContract {
       }),
   DOWNING(
       "TroupeDowningProvider", Artifact.SHARDING, "Singletons", system -> Singletons.check(system)),
+  DAEMON_CONTEXTS(
+      "initWithContext of daemon processes",
+      Artifact.SHARDING,
+      "DaemonContexts",
+      system -> DaemonContexts.check()),
   SWITCH(
       "the switch (troupe.sharding.switch.enabled)",
       Artifact.SHARDING,
@@ -63,7 +70,7 @@ public enum StoreContract {
       Artifact.PERSISTENCE_TYPED,
       "CapturedValues CommandEffect DurableStateHandlers EventSourcedHandlers InnerBehavior"
           + " InterceptedBehavior MessageTarget SequenceNumbers StartedBehavior TrialRecovery"
-          + " UnpublishedEvents WrappedHandlers",
+          + " JavaReplies UnpublishedEvents WrappedHandlers",
       system -> {
         EventSourcedHandlers.check(Adapter.toTyped(system.deadLetters()));
         SequenceNumbers.check();

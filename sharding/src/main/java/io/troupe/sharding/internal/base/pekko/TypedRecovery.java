@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.base.pekko;
 
 import io.troupe.persistence.internal.pekko.PekkoFeature;
+import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.sharding.internal.base.pekko.FailedRecovery.Position;
 import io.troupe.sharding.internal.base.pekko.FailedRecovery.Step;
 import java.lang.reflect.Field;
@@ -103,7 +104,7 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
       onThrown(message, thrown);
       throw thrown;
     }
-    if (isLast(message) && !Behavior.isUnhandled(next)) {
+    if (isLast(RecoveryMessages.outOfBatch(message)) && !Behavior.isUnhandled(next)) {
       onRecovered();
     }
     return next;

@@ -87,7 +87,8 @@ public final class EventCodec {
     return parse(record).getEvent().getTimestamp();
   }
 
-  private static EventRecord parse(ByteString record) {
+  /** Reads an EventRecord, but not the event in it. */
+  public static EventRecord parse(ByteString record) {
     try {
       return ProtobufCodec.parseSharing(record, EventRecord.parser());
     } catch (InvalidProtocolBufferException e) {
