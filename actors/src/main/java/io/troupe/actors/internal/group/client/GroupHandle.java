@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A group as its users see it. Encodes on the caller's thread, admits or refuses, and tells the
  * replica: no other actor, no ask. Thread-safe.
+ *
+ * <p>Counting requests here bounds them in all mailboxes. A bounded mailbox would drop Raft's own
+ * messages too, and the timeout of an ask could not tell a rejection from an unknown outcome.
  */
 public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   private final ReplicatedGroup<C, Q, R> group;

@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>After a compaction it deletes the events before the first frame that is kept. That waits for
  * {@link LogCommand.Release}, because a machine that is behind may still read those frames back.
+ *
+ * <p>It is a classic persistent actor, because an EventSourcedBehavior has only one write in
+ * flight, and throughput needs writes to overlap. Going through Pekko Persistence lets any journal
+ * hold the log.
  */
 final class LogActor {
   private final String persistenceId;
