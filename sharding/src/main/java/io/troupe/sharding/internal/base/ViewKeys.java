@@ -13,6 +13,10 @@ import troupe.shaded.protobuf.ByteString;
  * Encodes the keys of views, so that the order of their bytes is that of their parts. The
  * <em>position</em> of a row is its key, a zero, and its persistence id as a text. No position is
  * the beginning of another, so inverting all bits reverses their order. These bytes are stored.
+ *
+ * <p>A number is 0x10 and 8 bytes with the sign inverted. A time is 0x20, its seconds in the same
+ * way, and its nanoseconds (4). A text is 0x30, its UTF-8 with 0xFF after each zero, and 0x00 0x01.
+ * The persistence id lacks the 0x30.
  */
 public final class ViewKeys {
 

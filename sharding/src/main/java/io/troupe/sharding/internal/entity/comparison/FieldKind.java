@@ -12,6 +12,12 @@ import java.util.regex.Pattern;
 /**
  * The way in which a field counts when commands are compared. A name cannot tell that, and neither
  * can {@code final}: a field that is not final may be a cache or an amount.
+ *
+ * <p>The first rule that fits decides. A volatile or lazy field is a cache, and so is one that is
+ * not final and is named as a cache. A final or public field is given, and so is a new list or bean
+ * that a getter hands out. A field that a getter computes is a cache if other code only resets or
+ * copies it, or if equals ignores only this field. A private field that only methods without
+ * parameters set, and that equals does not read, is self-set. Any other field is given.
  */
 enum FieldKind {
   /** A getter computes the field from other fields. It never counts. */

@@ -29,6 +29,12 @@ import java.util.function.BooleanSupplier;
  * The snapshot of a shard as release fa471d0fd reads it: a row for each event, and an index of
  * positions for each entity type and tag. The rows of the topics must cover all blocks, and no
  * erased stream may await its purge.
+ *
+ * <p>An event has the key {@link ShardKeys#event}. A key of the index has the letter o for a type
+ * or t for a tag, the length of that text (4), the text, and offset / (32,768 * shards) (8). Its
+ * value has the offset, the stream and the sequence number of each event (8 each). The older
+ * releases also wrote such keys with one further byte for a large entry, or with the offset (8) of
+ * a restored event.
  */
 public final class Level7Stream extends EntryStream {
   /** Events of so many ticks share an entry of an index. */

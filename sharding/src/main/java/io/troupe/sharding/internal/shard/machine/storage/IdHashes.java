@@ -9,6 +9,9 @@ import troupe.shaded.protobuf.ByteString;
 
 /**
  * Names an erased id without keeping it: SHA-256. Backups hold these hashes, so they never change.
+ *
+ * <p>The hash covers the letter p for a persistence id or r for a remembered entity, the length of
+ * the type (4), the type, and the id, in UTF-8. For a persistence id the type is empty.
  */
 public final class IdHashes {
   private IdHashes() {}

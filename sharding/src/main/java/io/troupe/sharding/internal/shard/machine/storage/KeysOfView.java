@@ -36,7 +36,10 @@ public record KeysOfView(ShardKeys shard, int number) {
     return of('E', entityId);
   }
 
-  /** The number of the mark of an entity that is outdated. */
+  /**
+   * The number of the mark of an entity that is outdated (8). A 1 (8) follows if the entity is left
+   * out, or a 2 (8) if it is only stale.
+   */
   public byte[] mark(byte[] entityId) {
     return of('M', entityId);
   }

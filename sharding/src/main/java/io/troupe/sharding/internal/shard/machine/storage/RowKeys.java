@@ -160,7 +160,10 @@ public record RowKeys(ShardKeys shard) {
     return shard.of('Q', 1 + name.length).put((byte) 1).put(name).array();
   }
 
-  /** Returns the prefix of the keys of one {@code TimeIndex}. */
+  /**
+   * Returns the prefix of the keys of one {@code TimeIndex}, by its number in DueOrder. The time
+   * (8) and the number (8) of a delivery follow, and the value is its Delivery.
+   */
   public byte[] timeIndex(int which) {
     return shard.of('D', 1).put((byte) which).array();
   }

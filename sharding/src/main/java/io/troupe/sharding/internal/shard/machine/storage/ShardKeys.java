@@ -45,12 +45,17 @@ public record ShardKeys(int shard) {
     return of('a', 0).array();
   }
 
-  /** The last number given to a persistence id, and the last offset that was passed. */
+  /**
+   * The last number given to a persistence id (8), and the ticks of the last offset that was passed
+   * (8). Two further numbers of earlier releases are ignored.
+   */
   public byte[] counters() {
     return of('c', 0).array();
   }
 
-  /** The numbers of {@code Reservation}. */
+  /**
+   * The {@code Reservation}: the term of the last Preface (8), and the last reserved offset (8).
+   */
   public byte[] reservation() {
     return of('L', 0).array();
   }
@@ -83,7 +88,10 @@ public record ShardKeys(int shard) {
     return ofText('l', "c");
   }
 
-  /** The numbers of {@code FreedSpace}. */
+  /**
+   * The numbers of {@code FreedSpace}: the bytes freed since the last compaction (8), the bytes
+   * that this compaction was to free (8), and the size of the shard before it (8).
+   */
   public byte[] freed() {
     return of('f', 0).array();
   }
