@@ -12,42 +12,14 @@
 
   <artifactId>troupe-bench</artifactId>
   <name>Troupe :: bench</name>
-  <description>Troupe beside its rivals in the same run: one replicated group under load, the journal, the hash ring. Built with -Pbench only.</description>
+  <description>Benchmarks of Troupe beside Cluster Sharding and PostgreSQL. Built with -Pbench only.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <sofajraft.version>1.4.1</sofajraft.version>
-    <jgroups.raft.version>1.1.6.Final</jgroups.raft.version>
-    <sofajraft.protobuf.version>3.25.5</sofajraft.protobuf.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <sofajraft.netty.version>4.1.141.Final</sofajraft.netty.version>
-    <jmh.version>1.37</jmh.version>
-    <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <!-- SOFAJRaft asks for 4.1.42 of 2019, with everything in one jar. It is written for Netty 4.1. -->
-        <groupId>io.netty</groupId>
-        <artifactId>netty-all</artifactId>
-        <version>${sofajraft.netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-handler</artifactId>
-        <version>${sofajraft.netty.version}</version>
-      </dependency>
-      <dependency>
-        <!-- SOFAJRaft's generated code is slower on protobuf 4. Troupe has its own copy. -->
-        <groupId>com.google.protobuf</groupId>
-        <artifactId>protobuf-java</artifactId>
-        <version>${sofajraft.protobuf.version}</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>
@@ -99,37 +71,7 @@
     </dependency>
 
     <dependency>
-      <!-- The limit of the journal. -->
-      <groupId>org.fusesource.leveldbjni</groupId>
-      <artifactId>leveldbjni-all</artifactId>
-    </dependency>
-
-    <dependency>
-      <groupId>org.iq80.leveldb</groupId>
-      <artifactId>leveldb</artifactId>
-    </dependency>
-
-    <dependency>
-      <groupId>com.alipay.sofa</groupId>
-      <artifactId>jraft-core</artifactId>
-      <version>${sofajraft.version}</version>
-      <exclusions>
-        <exclusion>
-          <!-- It runs on the later version of troupe-sharding, which SofaJRaftGroupTest checks. -->
-          <groupId>org.rocksdb</groupId>
-          <artifactId>rocksdbjni</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-
-    <dependency>
-      <groupId>org.jgroups</groupId>
-      <artifactId>jgroups-raft</artifactId>
-      <version>${jgroups.raft.version}</version>
-    </dependency>
-
-    <dependency>
-      <!-- A rival of the sharded store. -->
+      <!-- The baseline. -->
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-jdbc_${scala.binary.version}</artifactId>
       <version>${pekko-jdbc.version}</version>
@@ -148,25 +90,6 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <version>${postgresql.version}</version>
-      <exclusions>
-        <exclusion>
-          <!-- Annotations, which Guava brings in another version. -->
-          <groupId>org.checkerframework</groupId>
-          <artifactId>checker-qual</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-
-    <dependency>
-      <!-- A rival of the ring. -->
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava</artifactId>
-    </dependency>
-
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-      <version>${jmh.version}</version>
     </dependency>
 
     <dependency>
@@ -193,29 +116,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <!-- SOFAJRaft would try to configure an older Logback, and print a NoSuchMethodError. -->
-            <sofa.middleware.log.disable>true</sofa.middleware.log.disable>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>org.openjdk.jmh</groupId>
-              <artifactId>jmh-generator-annprocess</artifactId>
-              <version>${jmh.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -1,6 +1,6 @@
 /**
  * The entry point of {@code bench/run}. The package {@code driver} has the parts that all
- * benchmarks share; each other package has the benchmarks of one subject, or one system under test.
+ * benchmarks share; each other package has the benchmarks of one subject.
  */
 @NullMarked
 package io.troupe.bench;

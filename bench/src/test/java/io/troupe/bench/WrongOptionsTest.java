@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class WrongOptionsTest {
@@ -21,7 +22,6 @@ class WrongOptionsTest {
       textBlock =
           """
           --parts | ,          | an empty list
-          --plot  | FILE/x.svg | is no file in a directory
           --out   | FILE/x.md  | is no file in a directory
           --dir   | FILE       | is not a directory
           --jfr   | FILE/x     | is not a directory
@@ -29,14 +29,12 @@ class WrongOptionsTest {
   void a_wrong_option_is_refused_before_anything_is_measured(
       String option, String value, String rule) throws IOException {
     Path file = Files.createFile(directory.resolve("file"));
-    String plot = directory.resolve("plot.svg").toString();
     StringWriter errors = new StringWriter();
 
     int exitCode =
-        new CommandLine(new PageBenchmark())
+        Bench.commands()
             .setErr(new PrintWriter(errors, true))
-            .setOverwrittenOptionsAllowed(true)
-            .execute("--plot", plot, option, value.replace("FILE", file.toString()));
+            .execute("ratios", option, value.replace("FILE", file.toString()));
 
     assertThat(exitCode).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(errors.toString().lines().findFirst().orElseThrow())
@@ -45,22 +43,17 @@ class WrongOptionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "events, --stores",
-    "idle, --stores",
-    "lone, --stores",
-    "restart, --stores",
-    "entities, --build",
-    "busy, --build"
-  })
-  void an_unknown_commit_is_refused_before_anything_is_measured(String command, String option) {
+  @ValueSource(strings = {"ratios", "lone"})
+  void an_unknown_commit_is_refused_before_anything_is_measured(String command) {
     String unknown = "0123456789abcdef";
     StringWriter errors = new StringWriter();
 
     int exitCode =
-        Bench.commands().setErr(new PrintWriter(errors, true)).execute(command, option, unknown);
+        Bench.commands()
+            .setErr(new PrintWriter(errors, true))
+            .execute(command, "--stores", unknown);
 
     assertThat(exitCode).isEqualTo(CommandLine.ExitCode.USAGE);
-    assertThat(errors.toString()).startsWith(option + ": " + unknown + " is no commit");
+    assertThat(errors.toString()).startsWith("--stores: " + unknown + " is no commit");
   }
 }

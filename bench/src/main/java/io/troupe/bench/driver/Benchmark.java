@@ -5,11 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -29,11 +32,31 @@ import picocli.CommandLine.Spec;
 public abstract class Benchmark implements Callable<Integer> {
   @Spec CommandSpec spec = CommandSpec.create();
 
-  /** Measures, prints the report, and returns whether all that was acknowledged is there. */
-  protected abstract boolean run() throws Exception;
+  @Option(
+      names = "--dir",
+      order = 100,
+      description = "Data goes below this directory, on the disk to measure.")
+  private Path parentDirectory = Path.of(System.getProperty("java.io.tmpdir"));
+
+  @Option(
+      names = "--out",
+      order = 101,
+      showDefaultValue = CommandLine.Help.Visibility.NEVER,
+      description = "Also write the report to this file.")
+  private Optional<Path> out = Optional.empty();
+
+  /** Refuses wrong options of the subclass, before anything is measured. */
+  protected abstract void checkOptions();
+
+  /**
+   * Measures. All that the page has by then is printed, also after a failure.
+   *
+   * @param scratch an empty directory, which is deleted at the end
+   */
+  protected abstract void run(Path scratch, Page page) throws RunFailed, IOException;
 
   @Override
-  public final Integer call() throws Exception {
+  public final Integer call() throws IOException {
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
       require(
           !(option.getValue() instanceof Collection<?> values && values.isEmpty()),
@@ -41,14 +64,51 @@ public abstract class Benchmark implements Callable<Integer> {
           "an empty list",
           "is not allowed; name a value, or leave the option out");
     }
-    return run() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+    checkOptions();
+    requireWritableDirectory("--dir", parentDirectory);
+    out.ifPresent(file -> requireWritable("--out", file));
+    Path scratch = Scratch.below(parentDirectory);
+    scratch.toFile().setExecutable(true, false); // PostgreSQL's user must get to its directories
+    Machine machine = Machine.withDiskOf(scratch);
+    require(
+        !machine.keepsFilesInMemory(),
+        "--dir",
+        parentDirectory,
+        "is in memory, where a sync costs nothing; name a disk");
+    Page page = new Page();
+    page.note(
+        """
+        ```
+        machine: %s
+        commit:  %s
+        command: bench/run %s
+        ```
+        """
+            .formatted(machine, Release.presentCommit(), arguments()));
+    try {
+      run(scratch, page);
+      return CommandLine.ExitCode.OK;
+    } catch (RunFailed failed) {
+      System.err.println("\n" + failed.getMessage());
+      return CommandLine.ExitCode.SOFTWARE;
+    } finally {
+      System.out.print(page);
+      if (out.isPresent()) {
+        Files.writeString(out.get(), page.toString());
+      }
+    }
   }
 
-  /** Creates a directory that is deleted at the end, and prints what machine and disk it is on. */
-  protected final Path scratch() throws IOException {
-    Path scratch = Scratch.below(Path.of(System.getProperty("java.io.tmpdir")));
-    System.out.println("Machine: " + Machine.withDiskOf(scratch) + ".\n");
-    return scratch;
+  /** Returns a report without its block about the machine, the commit and the command. */
+  protected static String withoutHead(String report) {
+    return report.split("\n\n", 2)[1];
+  }
+
+  /** Returns the arguments of this run, as a shell needs them. */
+  private String arguments() {
+    return spec.commandLine().getParseResult().originalArgs().stream()
+        .map(it -> it.matches("[\\w@%+=:,./-]+") ? it : "'" + it.replace("'", "'\\''") + "'")
+        .collect(Collectors.joining(" "));
   }
 
   /** Refuses the value of an option, with exit code 2, unless {@code isRight}. */
@@ -62,10 +122,6 @@ public abstract class Benchmark implements Callable<Integer> {
     values.forEach(value -> require(value >= least, option, value, "must be at least " + least));
   }
 
-  protected final void requireAmong(List<String> known, String option, List<String> names) {
-    names.forEach(name -> require(known.contains(name), option, name, "is none of " + known));
-  }
-
   /** Refuses the hash of a commit that cannot be built here. Any other name passes. */
   protected final void requireAvailableCommit(String option, String build) {
     require(
@@ -75,7 +131,7 @@ public abstract class Benchmark implements Callable<Integer> {
         "is no commit of this checkout; correct the hash, or run git fetch --unshallow");
   }
 
-  protected final void requireWritable(String option, Path file) {
+  private void requireWritable(String option, Path file) {
     require(
         !Files.isDirectory(file) && isWritableDirectory(file.toAbsolutePath().resolveSibling("")),
         option,
@@ -83,7 +139,7 @@ public abstract class Benchmark implements Callable<Integer> {
         "is no file in a directory that can be written to");
   }
 
-  protected final void requireWritableDirectory(String option, Path directory) {
+  private void requireWritableDirectory(String option, Path directory) {
     require(
         isWritableDirectory(directory),
         option,
@@ -99,11 +155,5 @@ public abstract class Benchmark implements Callable<Integer> {
 
   private static boolean isWritableDirectory(Path directory) {
     return Files.isDirectory(directory) && Files.isWritable(directory);
-  }
-
-  /** Refuses sizes that {@link Values} cannot have. */
-  protected final void requireValueSizes(String option, List<Integer> sizes) {
-    requireAtLeast(Values.MIN_BYTES, option, sizes);
-    sizes.forEach(size -> require(size % Long.BYTES == 0, option, size, "must be a multiple of 8"));
   }
 }

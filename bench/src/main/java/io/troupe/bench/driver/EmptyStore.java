@@ -5,14 +5,14 @@ import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.node.StoreNode;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Takes the first step of a restore before the clock starts, as the rival's database runs too. */
+/** Takes the first step of a restore before the clock starts, as PostgreSQL runs too. */
 public final class EmptyStore {
-  /** An attempt waits 15 seconds for founders that are still starting. */
+  /** An attempt waits 15 seconds for bootstrap nodes that are still starting. */
   private static final int ATTEMPTS = 8;
 
   private EmptyStore() {}
 
-  /** Begins the store for a restore, and returns when this node knows its shards. */
+  /** Bootstraps the cluster for a restore, and returns when this node knows its shards. */
   public static void begin(ActorSystem<?> node) {
     LocalBootstrap bootstrap = StoreNode.get(node).bootstrap();
     for (int attempt = 0; attempt < ATTEMPTS && bootstrap.awaitsCommand(); attempt++) {

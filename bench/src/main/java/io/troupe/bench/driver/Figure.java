@@ -4,13 +4,11 @@ import java.util.Locale;
 
 /** A figure that a run measures. */
 public enum Figure {
-  /** Events a second. */
-  RATE("per second", "%,.0f"),
-  /** Latencies until an event was acknowledged; of a replay, until all events were read. */
+  /** The throughput. */
+  RATE("throughput, 1/s", "%,.0f"),
+  /** Latencies of the requests. */
   P50_MILLIS("p50 ms", "%.2f"),
-  P90_MILLIS("p90 ms", "%.2f"),
   P99_MILLIS("p99 ms", "%.2f"),
-  P999_MILLIS("p99.9 ms", "%.2f"),
   MAX_MILLIS("max ms", "%.1f"),
   /**
    * CPU time of all nodes, their callers and their database, for each event. In a contest, without
@@ -29,10 +27,6 @@ public enum Figure {
   SOCKET_WRITES("socket writes", "%.1f"),
   /** Allocated on the Java heap by the whole process, for each event. */
   HEAP_BYTES("heap B each", "%,.0f"),
-  /** Alive at the end of the measured time. */
-  THREADS("threads", "%.0f"),
-  /** Entries that one sync of Troupe's journal made durable, in the mean; 0 for other journals. */
-  BATCH("entries per sync", "%.1f"),
   /** CPU time that other processes took meanwhile: 0 means that the machine was quiet. */
   OTHERS_PERCENT("% CPU of others", "%.0f"),
   /** The time in which the JVM compiled: much of it means that the code was not warm. */
@@ -49,22 +43,12 @@ public enum Figure {
   REFUSED("refused", "%,.0f"),
   /** The events that a store has acknowledged since it began. */
   STORED("events before", "%,.0f"),
-  /** The terms that the shards have begun. */
-  ELECTIONS("elections", "%,.0f"),
   /** Requests that were refused, or of which nobody knows. */
   TROUBLED("refused or unknown", "%,.0f"),
-  /** The time until all groups had a leader. */
-  START_SECONDS("start s", "%.1f"),
   /** CPU time while nobody writes, in hundredths of a core. */
   IDLE_PERCENT("% of a core idle", "%.1f"),
-  /** Live objects on the Java heap of a JVM. */
-  USED_MEBIBYTES("heap MiB", "%,.0f"),
   /** The most heap that a node had in use after any collection: an upper bound of the live heap. */
   PEAK_MEBIBYTES("peak heap MiB", "%,.0f"),
-  /** The p99 beside some work, divided by the p99 without work. */
-  P99_RATIO("p99 against none", "%.1f"),
-  /** Requests that took more than a second, with those that failed. */
-  LATE("over 1 s", "%,.0f"),
   /** The CPU time of a contestant with its database, as a share of all cores. */
   CPU_PERCENT("% CPU", "%.0f"),
   /** The measured time. */
@@ -84,8 +68,8 @@ public enum Figure {
     return title;
   }
 
-  /** Returns a value as text; nothing for a journal that does not tell its batches. */
+  /** Returns a value as text. */
   public String show(double value) {
-    return this == BATCH && value == 0 ? "" : String.format(Locale.ROOT, format, value);
+    return String.format(Locale.ROOT, format, value);
   }
 }

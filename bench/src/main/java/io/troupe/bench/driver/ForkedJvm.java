@@ -35,12 +35,6 @@ public final class ForkedJvm implements AutoCloseable {
   private static final long MAX_END_SECONDS = 10;
 
   /**
-   * HotSpot samples threads by SIGUSR2, which SOFAJRaft takes over to dump its state into the
-   * working directory: a recording would hold nothing but that. A real-time signal is free.
-   */
-  private static final String SAMPLING_SIGNAL = "40";
-
-  /**
    * The options that all JVMs of a benchmark share.
    *
    * @param scratch an existing directory for data, on the disk to be measured
@@ -99,7 +93,6 @@ public final class ForkedJvm implements AutoCloseable {
     command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command).directory(options.scratch().toFile());
-    builder.environment().put("_JAVA_SR_SIGNUM", SAMPLING_SIGNAL);
     this.process = builder.redirectError(log.toFile()).start();
     this.requests = new PrintStream(process.getOutputStream(), true, UTF_8);
     this.answers = process.inputReader(UTF_8);
@@ -130,11 +123,6 @@ public final class ForkedJvm implements AutoCloseable {
     return process.pid();
   }
 
-  /** Ends the JVM at once. Close it afterwards. */
-  public void kill() {
-    process.destroyForcibly();
-  }
-
   /** Sends one line to the program, and waits for its answer. */
   public MeasuredRun ask(String request) throws RunFailed, IOException {
     send(request);
@@ -156,7 +144,7 @@ public final class ForkedJvm implements AutoCloseable {
   }
 
   /** Returns what the JVM has logged, without stack frames. */
-  List<String> log() throws IOException {
+  private List<String> log() throws IOException {
     return Files.readAllLines(log).stream().filter(line -> !line.startsWith("\tat ")).toList();
   }
 

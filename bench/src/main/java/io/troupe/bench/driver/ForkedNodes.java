@@ -11,7 +11,9 @@ import java.util.stream.Stream;
 
 /** A {@link ForkedJvm} for each node of a cluster. After a failure, they end with this JVM. */
 public final class ForkedNodes implements AutoCloseable {
-  /** Settings with which a node starts on a busy machine, and ends without a hand-over. */
+  /**
+   * Settings with which a node starts on a busy machine, and ends without a leadership transfer.
+   */
   public static final String SETTINGS =
       """
       pekko.remote.artery.bind.bind-timeout = 60s
@@ -20,9 +22,6 @@ public final class ForkedNodes implements AutoCloseable {
       """;
 
   private final List<ForkedJvm> jvms = new ArrayList<>();
-
-  /** Begins without a node. */
-  public ForkedNodes() {}
 
   /**
    * Starts the JVMs side by side.
@@ -44,11 +43,6 @@ public final class ForkedNodes implements AutoCloseable {
       String name = Release.title(store) + "-node" + node;
       jvms.add(new ForkedJvm(options, name, ownFlags, classPath, main, arguments.apply(node)));
     }
-  }
-
-  /** Adds the node with the next number. */
-  public void add(ForkedJvm jvm) {
-    jvms.add(jvm);
   }
 
   public int size() {
@@ -92,14 +86,6 @@ public final class ForkedNodes implements AutoCloseable {
     return answers;
   }
 
-  /** Prints what each node has logged. */
-  public void printLogs() throws IOException {
-    for (int node = 0; node < jvms.size(); node++) {
-      System.err.println("The log of node " + node + ":");
-      jvms.get(node).log().forEach(System.err::println);
-    }
-  }
-
   /** Sends SIGKILL to the JVM of the node with the highest number. */
   public void killLast() throws IOException {
     ProcessHandle.of(jvms.get(jvms.size() - 1).pid()).ifPresent(ForkedJvm::end);
@@ -107,7 +93,7 @@ public final class ForkedNodes implements AutoCloseable {
   }
 
   /** Ends the JVM of the node with the highest number. */
-  public void closeLast() throws IOException {
+  private void closeLast() throws IOException {
     jvms.remove(jvms.size() - 1).close();
   }
 

@@ -42,12 +42,11 @@ public final class HeapWatch {
     peakBytes.accumulateAndGet(bytes, Math::max);
   }
 
-  /** Makes a full collection. Returns the live heap, and the peak after the last call. */
+  /** Makes a full collection. Returns the most heap after any collection since the last call. */
   public MeasuredRun take() {
     System.gc();
     long live = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     long peak = Math.max(live, peakBytes.getAndSet(0));
-    return new MeasuredRun(
-        Map.of(Figure.USED_MEBIBYTES, live / MEBIBYTE, Figure.PEAK_MEBIBYTES, peak / MEBIBYTE), "");
+    return new MeasuredRun(Map.of(Figure.PEAK_MEBIBYTES, peak / MEBIBYTE), "");
   }
 }

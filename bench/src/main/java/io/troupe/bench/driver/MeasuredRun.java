@@ -26,13 +26,10 @@ public record MeasuredRun(Map<Figure, Double> figures, String settings) {
     Map<Figure, Double> figures = new EnumMap<>(Figure.class);
     figures.put(Figure.RATE, events / (used.wallNanos() / 1e9));
     figures.put(Figure.P50_MILLIS, nanos.getValueAtPercentile(50) / 1e6);
-    figures.put(Figure.P90_MILLIS, nanos.getValueAtPercentile(90) / 1e6);
     figures.put(Figure.P99_MILLIS, nanos.getValueAtPercentile(99) / 1e6);
-    figures.put(Figure.P999_MILLIS, nanos.getValueAtPercentile(99.9) / 1e6);
     figures.put(Figure.MAX_MILLIS, nanos.getMaxValue() / 1e6);
     figures.put(Figure.CPU_MICROS, used.cpuNanos() / 1e3 / events);
     figures.put(Figure.HEAP_BYTES, used.allocatedBytes() / (double) events);
-    figures.put(Figure.THREADS, (double) used.threads());
     figures.put(Figure.OTHERS_PERCENT, used.shareOfOthers() * 100);
     figures.put(Figure.COMPILING_PERCENT, used.shareOfCompiler() * 100);
     return new MeasuredRun(

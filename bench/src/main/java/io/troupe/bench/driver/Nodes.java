@@ -8,32 +8,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * The ActorSystems of a cluster in this JVM; {@link #inJvms} gives each node a JVM of its own.
- *
- * <p>The benchmarks also run on the classes of earlier releases, so they cannot use the cluster of
- * the testkit.
+ * Starts the nodes of a cluster. The benchmarks also run on the classes of earlier releases, so
+ * they cannot use the cluster of the testkit.
  */
-public final class Nodes implements AutoCloseable {
-  private static final long MAX_STOP_SECONDS = 60;
-  private final List<ActorSystem<Void>> systems = new ArrayList<>();
+public final class Nodes {
 
-  /** Starts the nodes from 0 to {@code count - 1}, one after the other. */
-  public Nodes(int count, IntFunction<ActorSystem<Void>> start) {
-    try {
-      IntStream.range(0, count).mapToObj(start).forEach(systems::add);
-    } catch (RuntimeException failed) {
-      close();
-      throw failed;
-    }
-  }
+  private Nodes() {}
 
   /**
    * Starts one ActorSystem on loopback.
@@ -55,8 +41,7 @@ public final class Nodes implements AutoCloseable {
     return ActorSystem.create(
         Behaviors.empty(),
         systemName,
-        // Wherever the directories are, the nodes are laptops, and begin their stores by
-        // themselves.
+        // Wherever the directories are, the nodes are laptops, and bootstrap by themselves.
         ConfigFactory.parseString("java.io.tmpdir = /")
             .withFallback(ConfigFactory.load(ConfigFactory.parseString(common + settings))));
   }
@@ -67,12 +52,6 @@ public final class Nodes implements AutoCloseable {
    * @param main reads its arguments with {@link Place#of}
    * @param options of each node's JVM
    */
-  public static JvmGroup inJvms(
-      ClusterSpec spec, Class<?> main, IntFunction<List<String>> options) {
-    return inJvms(spec, ForkedJvm.CLASS_PATH, main, options);
-  }
-
-  /** Does the same with another class path, such as that of a {@link Release}. */
   public static JvmGroup inJvms(
       ClusterSpec spec, String classPath, Class<?> main, IntFunction<List<String>> options) {
     List<JvmSpec> specs = new ArrayList<>();
@@ -102,26 +81,6 @@ public final class Nodes implements AutoCloseable {
       return Stream.concat(Stream.of(node, spec.directory()), spec.ports().stream())
           .map(String::valueOf)
           .toList();
-    }
-  }
-
-  public List<ActorSystem<Void>> systems() {
-    return List.copyOf(systems);
-  }
-
-  public ActorSystem<Void> system(int node) {
-    return systems.get(node);
-  }
-
-  @Override
-  public void close() {
-    systems.forEach(ActorSystem::terminate);
-    for (ActorSystem<Void> system : systems) {
-      system
-          .getWhenTerminated()
-          .toCompletableFuture()
-          .orTimeout(MAX_STOP_SECONDS, TimeUnit.SECONDS)
-          .join();
     }
   }
 }

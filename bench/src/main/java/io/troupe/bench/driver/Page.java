@@ -1,60 +1,56 @@
 package io.troupe.bench.driver;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-/** The tables of the manual's page on performance, below a summary of who is ahead. */
+/** The report of a command, in Markdown and in the shape of the manual's page on performance. */
 public final class Page {
-  private final Table summary = new Table().text("measure").text("ahead").column("by a factor of");
-  private final StringBuilder sections = new StringBuilder();
 
-  /** Adds a row to the summary, for a figure of which more is better. */
-  public void compareRates(String measure, List<MeasuredRun> troupe, List<MeasuredRun> rival) {
-    compare(measure, Sample.ofRatios(troupe, rival, Figure.RATE));
+  private final List<Supplier<String>> blocks = new ArrayList<>();
+
+  /** Adds a paragraph. */
+  public void note(String text) {
+    blocks.add(() -> text);
   }
 
-  /** Adds a row to the summary, for a figure of which less is better. */
-  public void compareCosts(
-      String measure, Figure figure, List<MeasuredRun> troupe, List<MeasuredRun> rival) {
-    compare(measure, Sample.ofRatios(rival, troupe, figure));
+  /** Adds a table, which may get its rows later. Without a row, the heading is left out too. */
+  public Table section(String heading, Table table) {
+    blocks.add(() -> table.toString().isEmpty() ? "" : "## " + heading + "\n\n" + table);
+    return table;
   }
 
-  /**
-   * Adds a row to the summary. Nobody is ahead if the rounds disagree.
-   *
-   * @param factors by which Troupe is better, one for each round
-   */
-  public void compare(String measure, Sample factors) {
-    if (factors.percentile(0) > 1) {
-      summary.row(measure, "Troupe", show(factors));
-    } else if (factors.percentile(100) < 1) {
-      summary.row(measure, "**the rival**", show(factors.inverse()));
-    } else {
-      summary.row(measure, "neither", show(factors));
+  /** Returns a count as it is, and any other figure with two or more digits. */
+  public static String number(double value) {
+    String format = "%.2f";
+    if (value >= 10 || value == Math.rint(value)) {
+      format = "%,.0f";
+    } else if (value >= 2) {
+      format = "%.1f";
     }
+    return String.format(Locale.ROOT, format, value);
   }
 
-  private static String show(Sample factors) {
-    String median = String.format(Locale.ROOT, "%.1f", factors.median());
-    boolean hasRange = factors.percentile(0) < factors.percentile(100);
-    return hasRange ? median + factors.range(" (%.1f to %.1f)", 0, 100) : median;
-  }
-
-  /** Returns the median of a figure: with a decimal below 10, and otherwise without. */
-  public static String median(List<MeasuredRun> turns, Figure figure) {
-    double median = Sample.of(turns, figure).median();
-    return String.format(Locale.ROOT, median < 10 ? "%.1f" : "%,.0f", median);
-  }
-
-  /** Adds a section. It is also printed at once, so that a later failure does not lose it. */
-  public void section(String title, Object content) {
-    String section = "## %s%n%n%s%n".formatted(title, content);
-    System.err.print(section);
-    sections.append(section);
+  /** Returns the median of some ratios, and their range if they differ; nothing if undefined. */
+  public static String ratio(Sample ratios) {
+    if (!Double.isFinite(ratios.median())) {
+      return "";
+    }
+    String least = number(ratios.percentile(0));
+    String most = number(ratios.percentile(100));
+    return least.equals(most)
+        ? least
+        : number(ratios.median()) + " (" + least + " to " + most + ")";
   }
 
   @Override
   public String toString() {
-    return summary + "\n" + sections;
+    return blocks.stream()
+        .map(block -> block.get().strip())
+        .filter(block -> !block.isEmpty())
+        .map(block -> block + "\n\n")
+        .collect(Collectors.joining());
   }
 }

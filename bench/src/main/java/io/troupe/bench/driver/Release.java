@@ -1,12 +1,15 @@
 package io.troupe.bench.driver;
 
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +30,22 @@ public final class Release {
   private static final String PROJECTION = "integrations/projection";
 
   private Release() {}
+
+  /** Returns the hash of the checkout's commit, with "-dirty" if a file has changed since. */
+  static String presentCommit() {
+    try {
+      Process git =
+          new ProcessBuilder("git", "describe", "--always", "--dirty", "--exclude=*")
+              .directory(CHECKOUT.toFile())
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      try (BufferedReader output = git.inputReader(StandardCharsets.UTF_8)) {
+        return Objects.requireNonNullElse(output.readLine(), "unknown");
+      }
+    } catch (IOException _) {
+      return "unknown"; // git is not installed
+    }
+  }
 
   public static boolean isCommit(String name) {
     return name.matches("[0-9a-f]{7,40}");

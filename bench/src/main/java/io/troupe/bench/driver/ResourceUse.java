@@ -22,15 +22,9 @@ import java.util.stream.Stream;
  * @param compilerMillis elapsed while the JVM compiled, summed over its compilers
  * @param allocatedBytes by the Java threads alive at the time of reading; a thread that ended in
  *     between is missing
- * @param threads alive at the time of reading; not a difference
  */
 public record ResourceUse(
-    long wallNanos,
-    long cpuNanos,
-    long machineNanos,
-    long compilerMillis,
-    long allocatedBytes,
-    int threads) {
+    long wallNanos, long cpuNanos, long machineNanos, long compilerMillis, long allocatedBytes) {
 
   private static final Path MACHINE_TIMES = Path.of("/proc/stat");
   private static final long NANOS_PER_TICK = 10_000_000;
@@ -46,8 +40,7 @@ public record ResourceUse(
         system.getProcessCpuTime(),
         machineNanosNow(),
         ManagementFactory.getCompilationMXBean().getTotalCompilationTime(),
-        allocated,
-        threads.getThreadCount());
+        allocated);
   }
 
   public ResourceUse minus(ResourceUse earlier) {
@@ -56,8 +49,7 @@ public record ResourceUse(
         cpuNanos - earlier.cpuNanos,
         machineNanos - earlier.machineNanos,
         compilerMillis - earlier.compilerMillis,
-        allocatedBytes - earlier.allocatedBytes,
-        threads);
+        allocatedBytes - earlier.allocatedBytes);
   }
 
   /** Lets some seconds pass, and returns what was used in them. */

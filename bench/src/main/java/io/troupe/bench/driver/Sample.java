@@ -1,7 +1,6 @@
 package io.troupe.bench.driver;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -24,11 +23,6 @@ public final class Sample {
             .mapToDouble(i -> ours.get(i).get(figure) / theirs.get(i).get(figure)));
   }
 
-  /** Returns the reciprocals of the values. */
-  Sample inverse() {
-    return new Sample(DoubleStream.of(sorted).map(value -> 1 / value));
-  }
-
   public double sum() {
     return DoubleStream.of(sorted).sum();
   }
@@ -41,15 +35,5 @@ public final class Sample {
   /** Returns a value by its rank: 0 gives the least value, and 100 the largest. */
   public double percentile(int percent) {
     return sorted[Math.min(sorted.length * percent / 100, sorted.length - 1)];
-  }
-
-  /** Returns the median and the range, with two decimals. */
-  public String medianAndRange() {
-    return String.format(Locale.ROOT, "%.2f", median()) + range(" (%.2f to %.2f)", 0, 100);
-  }
-
-  /** Returns two percentiles in a format that takes two numbers. */
-  public String range(String format, int fromPercent, int toPercent) {
-    return String.format(Locale.ROOT, format, percentile(fromPercent), percentile(toPercent));
   }
 }

@@ -38,10 +38,10 @@ public final class Table {
     rows.add(String.format(Locale.ROOT, line(formats), values));
   }
 
-  /** Adds a row and prints it, the first one below the heads: for rows that take their time. */
+  /** Adds a row, and also shows it at once as progress. */
   public void print(Object... values) {
     row(values);
-    System.out.print(rows.size() == 1 ? toString() : rows.get(rows.size() - 1));
+    System.err.print(rows.getLast());
   }
 
   private static String line(List<String> cells) {

@@ -1,6 +1,6 @@
 /**
- * The parts that all benchmarks share: the command, its JVMs, the nodes, the closed loop and the
- * tables. Start reading at {@link io.troupe.bench.driver.Comparison}.
+ * The parts that all benchmarks share: the command, its JVMs, the nodes, the loads and the tables.
+ * Start reading at {@link io.troupe.bench.driver.Benchmark}.
  */
 @NullMarked
 package io.troupe.bench.driver;

@@ -7,6 +7,7 @@ import io.troupe.bench.driver.ForkedNodes;
 import io.troupe.bench.driver.MeasuredRun;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.bench.driver.NodesBenchmark;
+import io.troupe.bench.driver.Page;
 import io.troupe.bench.driver.Release;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.driver.Sample;
@@ -45,18 +46,16 @@ public final class LoneBenchmark extends NodesBenchmark {
           Figure.SOCKET_WRITES,
           Figure.CPU_MICROS);
 
-  @Option(
-      names = "--rate",
-      description = "The most events a second; each waits for the one before.")
+  @Option(names = "--rate", description = "The most events/s; each waits for the one before.")
   private int rate = 200;
 
   @Option(
       names = "--stores",
       split = ",",
       description = "troupe, the hash of a commit, or a directory of classes.")
-  private List<String> stores = List.of(Release.PRESENT, "b4105cb2");
+  private List<String> stores = List.of(Release.PRESENT);
 
-  /** The counts of all nodes for one event, by their names, and the events a second. */
+  /** The counts of all nodes for one event, by their names, and the throughput. */
   private record Counts(Map<String, Double> byName, double rate) {
     double sumOf(String ending) {
       return byName.entrySet().stream()
@@ -72,12 +71,13 @@ public final class LoneBenchmark extends NodesBenchmark {
 
   @Override
   protected void checkOptions() {
+    super.checkOptions();
     requireAtLeast(1, "--rate", List.of(rate));
     requireStores(stores, List.of(Release.PRESENT));
   }
 
   @Override
-  protected String measure(ForkedJvm.Options forks) throws RunFailed, IOException {
+  protected void measure(ForkedJvm.Options forks, Page page) throws RunFailed, IOException {
     if (!Files.isDirectory(ThreadUse.TASKS)) {
       throw new RunFailed(ThreadUse.TASKS + " is missing; run this command on Linux");
     }
@@ -106,7 +106,7 @@ public final class LoneBenchmark extends NodesBenchmark {
       table.row(Stream.concat(Stream.of(store), medians).toArray());
       lists.append("\n" + store + ", in its first round:\n\n" + own.get(0).settings());
     });
-    return table.toString() + lists;
+    page.note(table.toString() + lists);
   }
 
   private ForkedNodes start(String store, ForkedJvm.Options forks) throws RunFailed, IOException {

@@ -3,10 +3,8 @@ package io.troupe.bench.entity;
 import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.Leaders;
 import io.troupe.bench.driver.Nodes;
-import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.ViewKey;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.MemberStatus;
@@ -17,6 +15,7 @@ import org.apache.pekko.cluster.typed.Cluster;
 /** Those who run entities, each with the settings of its documentation. */
 enum ShardingContestant {
   TROUPE(
+      "Troupe",
       """
       pekko.persistence.journal.plugin = troupe.sharding.journal
       """) {
@@ -38,6 +37,7 @@ enum ShardingContestant {
 
   /** The journal keeps nothing, so that no database's time is counted. */
   PEKKO(
+      "Cluster Sharding",
       """
       pekko.persistence.journal.plugin = forgetful
       forgetful {
@@ -70,13 +70,16 @@ enum ShardingContestant {
   /** The role of nodes that run entities; the client has none. */
   static final String ROLE = "host";
 
-  /** The system property that gives Troupe's tallies a view. */
-  static final String HAS_VIEW = "tally.has-view";
-
+  private final String title;
   private final String settings;
 
-  ShardingContestant(String settings) {
+  ShardingContestant(String title, String settings) {
+    this.title = title;
     this.settings = settings;
+  }
+
+  String title() {
+    return title;
   }
 
   abstract ClusterSharding sharding(ActorSystem<?> system);
@@ -121,15 +124,7 @@ enum ShardingContestant {
         Nodes.start("tally", isClient ? 0 : spec.ports().get(node), own + settings + more);
     var tallies =
         Entity.of(Tally.TYPE, context -> new Tally(context.getEntityId(), node)).withRole(ROLE);
-    if (Boolean.getBoolean(HAS_VIEW)) {
-      ReplicatedSharding.get(system)
-          .init(
-              tallies,
-              DurableEffects.ofEvents(Tally.TYPE, Tally.Counted.class, Integer.class)
-                  .view(Tally.COUNTS, (count, rows) -> rows.put(ViewKey.of(count), count)));
-    } else {
-      sharding(system).init(tallies);
-    }
+    sharding(system).init(tallies);
     return system;
   }
 }

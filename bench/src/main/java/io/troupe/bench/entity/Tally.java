@@ -1,6 +1,5 @@
 package io.troupe.bench.entity;
 
-import io.troupe.sharding.View;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -14,8 +13,6 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 /** Counts what it is told to count, an event each, and says on which node. */
 final class Tally extends EventSourcedBehavior<Tally.Count, Tally.Counted, Integer> {
   static final EntityTypeKey<Count> TYPE = EntityTypeKey.create(Count.class, "Tally");
-
-  static final View<Integer> COUNTS = View.of("counts", Integer.class);
 
   /**
    * Count one more, or only say how many.

@@ -5,23 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.troupe.bench.driver.ClosedLoop.Done;
-import io.troupe.bench.driver.EmptyStore;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.bench.driver.OfferedLoad;
 import io.troupe.bench.driver.OpenLoop;
-import io.troupe.sharding.AdminResult;
-import io.troupe.sharding.Backup;
-import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.Views;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -41,8 +34,6 @@ final class TallyNode {
   private final ShardingContestant contestant;
   private final ActorSystem<?> system;
   private final ClusterSharding sharding;
-  private final AtomicLong written = new AtomicLong();
-  private final AtomicLong longestNanos = new AtomicLong();
   private final OfferedLoad offered;
 
   private TallyNode(ShardingContestant contestant, Nodes.Place place) {
@@ -83,28 +74,11 @@ final class TallyNode {
 
   private String answer(String command, String argument) {
     return switch (command) {
-      case "/placed" -> {
-        EmptyStore.begin(system);
-        yield "";
-      }
-      case "/restore" -> sizeOf(admin().restore(Path.of(argument).toUri(), progress -> {}));
-      case "/backup" -> sizeOf(admin().backup(Path.of(argument).toUri(), false, progress -> {}));
-      case "/rows" -> {
-        Views views = Views.get(system);
-        join(views.whenReady(Tally.COUNTS, progress -> {}));
-        yield String.valueOf(join(views.count(Tally.COUNTS.all())));
-      }
-      case "/count" -> String.valueOf(count(argument, TIMEOUT));
       case "/answers" -> {
         String[] words = argument.split(",", 2); // the entity, and the timeout
         count(words[0], Duration.parse(words[1]));
         yield "";
       }
-      case "/write" -> {
-        IntStream.range(0, Integer.parseInt(argument)).forEach(writer -> keepWriting());
-        yield "";
-      }
-      case "/written" -> written.getAndSet(0) + " " + longestNanos.getAndSet(0);
       case "/offer" -> {
         Done done = offered.change(Integer.parseInt(argument));
         yield done.operations() + " " + done.failures() + " " + done.latencies().getMaxValue();
@@ -118,37 +92,13 @@ final class TallyNode {
     };
   }
 
-  private static String sizeOf(CompletionStage<AdminResult<Backup>> work) {
-    AdminResult<Backup> result = join(work);
-    if (result instanceof AdminResult.Done<Backup> done) {
-      return done.value().records() + " " + done.value().bytes();
-    }
-    throw new IllegalStateException(result.toString());
-  }
-
   private CompletionStage<?> write(Duration timeout) {
     String entity = "busy-" + ThreadLocalRandom.current().nextInt(BUSY_ENTITIES);
     return Tally.ask(sharding, entity, true, BUSY_EVENT_BYTES, timeout);
   }
 
-  private void keepWriting() {
-    long askedNanos = System.nanoTime();
-    write(TIMEOUT)
-        .whenCompleteAsync(
-            (answer, failure) -> {
-              written.addAndGet(failure == null ? 1 : 0);
-              longestNanos.accumulateAndGet(System.nanoTime() - askedNanos, Math::max);
-              keepWriting();
-            },
-            system.executionContext());
-  }
-
   private int count(String entity, Duration timeout) {
     return join(Tally.ask(sharding, entity, false, 0, timeout)).count();
-  }
-
-  private ShardingAdmin admin() {
-    return ShardingAdmin.get(system);
   }
 
   private static <T> T join(CompletionStage<T> stage) {

@@ -1,7 +1,4 @@
-/**
- * The silence of an entity whose node dies: Troupe's beside those of Pekko's Cluster Sharding, in
- * processes that are killed.
- */
+/** A failover, a rolling restart and the cost of one event, on entities that only count. */
 @NullMarked
 package io.troupe.bench.entity;
 

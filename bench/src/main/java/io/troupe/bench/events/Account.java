@@ -36,9 +36,6 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   /** Stores the orders with these ids in one write. */
   record PostAll(List<Integer> ids, ActorRef<Reply> replyTo) implements Command {}
 
-  /** Stores what the entity lacks of so many events, in one write, and stops it. Safe to repeat. */
-  record Fill(int events, ActorRef<Reply> replyTo) implements Command {}
-
   record Get(ActorRef<Reply> replyTo) implements Command {}
 
   record Stop(ActorRef<Reply> replyTo) implements Command {}
@@ -46,9 +43,8 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   /**
    * @param count of the entity's events
    * @param lastId of the order in the last event
-   * @param node the index of the node that runs the entity
    */
-  record Reply(String entityId, long count, int lastId, int node) implements Cbor {}
+  record Reply(String entityId, long count, int lastId) implements Cbor {}
 
   record Posted(long number, int id, Order order) implements Json {
     boolean isIntact() {
@@ -61,15 +57,13 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
    */
   record State(long count, int lastId, List<Order> last) implements Json {}
 
-  private final int node;
   private final boolean hasSnapshots;
   private final int hash;
   private final String entityId;
   private final Set<String> tags;
 
-  Account(PersistenceId id, int node, boolean hasSnapshots) {
+  Account(PersistenceId id, boolean hasSnapshots) {
     super(id);
-    this.node = node;
     this.hasSnapshots = hasSnapshots;
     this.hash = hashOf(id);
     this.entityId = id.entityId();
@@ -81,14 +75,7 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   }
 
   static String tagOf(PersistenceId id) {
-    return Past.tagOf(id.entityId())
-        .or(() -> LiveQuery.tagOf(id.entityId()))
-        .orElseGet(() -> tag(hashOf(id) % TAGS));
-  }
-
-  /** Returns the tags of all entities but those of the {@link Past} and of a {@link LiveQuery}. */
-  static List<String> allTags() {
-    return IntStream.range(0, TAGS).mapToObj(Account::tag).toList();
+    return LiveQuery.tagOf(id.entityId()).orElseGet(() -> tag(hashOf(id) % TAGS));
   }
 
   private static String tag(int number) {
@@ -110,12 +97,6 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
                   .thenReply(replyTo, this::reply);
           case PostAll(List<Integer> ids, ActorRef<Reply> replyTo) ->
               Effect().persist(events(state, ids)).thenReply(replyTo, this::reply);
-          case Fill(int events, ActorRef<Reply> replyTo) ->
-              Effect()
-                  .persist(
-                      events(state, Order.randomIds(Math.max(0, events - (int) state.count()))))
-                  .thenStop()
-                  .thenReply(replyTo, this::reply);
           case Get(ActorRef<Reply> replyTo) -> Effect().reply(replyTo, reply(state));
           case Stop(ActorRef<Reply> replyTo) -> Effect().stop().thenReply(replyTo, this::reply);
         };
@@ -128,7 +109,7 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   }
 
   private Reply reply(State state) {
-    return new Reply(entityId, state.count(), state.lastId(), node);
+    return new Reply(entityId, state.count(), state.lastId());
   }
 
   @Override

@@ -30,7 +30,7 @@ final class Accounts {
   /** The requests under way at a time outside of a measurement. */
   private static final int PARALLELISM = 32;
 
-  private final Application nodes;
+  private final Application own;
   private final EntityTypeKey<Command> type;
   private final String prefix;
   private final AtomicIntegerArray sent;
@@ -39,49 +39,42 @@ final class Accounts {
   /** The highest count in each entity's answers. */
   private final AtomicIntegerArray heard;
 
-  /** The node at which each entity was last seen. */
-  private final byte[] homes;
-
   /** Takes the ids {@code prefix-0} up to, and without, {@code prefix-capacity}. */
-  Accounts(Application nodes, EntityTypeKey<Command> type, String prefix, int capacity) {
-    this.nodes = nodes;
+  Accounts(Application own, EntityTypeKey<Command> type, String prefix, int capacity) {
+    this.own = own;
     this.type = type;
     this.prefix = prefix + "-";
     this.sent = new AtomicIntegerArray(capacity);
     this.acknowledged = new AtomicIntegerArray(capacity);
     this.heard = new AtomicIntegerArray(capacity);
-    this.homes = new byte[capacity];
   }
 
-  /** Has an entity store an event, asked at the given node. */
-  CompletionStage<Reply> post(int entity, int node) {
+  /** Has an entity store an event. */
+  CompletionStage<Reply> post(int entity) {
     int id = Order.randomId();
-    return write(entity, node, 1, id, replyTo -> new Account.Post(id, Order.of(id), replyTo));
+    return write(entity, 1, id, replyTo -> new Account.Post(id, Order.of(id), replyTo));
   }
 
   /** Has an entity store the orders with these ids in one write. */
-  CompletionStage<Reply> postAll(int entity, int node, List<Integer> ids) {
-    return write(
-        entity, node, ids.size(), ids.getLast(), replyTo -> new Account.PostAll(ids, replyTo));
+  CompletionStage<Reply> postAll(int entity, List<Integer> ids) {
+    return write(entity, ids.size(), ids.getLast(), replyTo -> new Account.PostAll(ids, replyTo));
   }
 
   private CompletionStage<Reply> write(
-      int entity, int node, int events, int lastId, Function<ActorRef<Reply>, Command> command) {
+      int entity, int events, int lastId, Function<ActorRef<Reply>, Command> command) {
     sent.addAndGet(entity, events);
-    return askAndCheck(entity, node, events, command, reply -> reply.lastId() == lastId);
+    return askAndCheck(entity, events, command, reply -> reply.lastId() == lastId);
   }
 
   private CompletionStage<Reply> askAndCheck(
       int entity,
-      int node,
       int events,
       Function<ActorRef<Reply>, Command> command,
       Predicate<Reply> isRight) {
     int least = heard.get(entity) + events;
-    return nodes
-        .answers()
+    return own.answers()
         .check(
-            ask(entity, node, command),
+            ask(entity, command),
             events,
             reply ->
                 reply.entityId().equals(prefix + entity)
@@ -97,23 +90,13 @@ final class Accounts {
   }
 
   /** Asks an entity for what it has in memory. */
-  CompletionStage<Reply> get(int entity, int node) {
-    return askAndCheck(entity, node, 0, Account.Get::new, _ -> true);
+  CompletionStage<Reply> get(int entity) {
+    return askAndCheck(entity, 0, Account.Get::new, _ -> true);
   }
 
-  /** Asks an entity for its state, and has it leave memory again. */
-  CompletionStage<Reply> wake(int entity) {
-    return askAndCheck(entity, 0, 0, Account.Stop::new, _ -> true);
-  }
-
-  /** Does the same for an entity that must have so many events. */
+  /** Asks an entity that must have so many events for its state, and has it leave memory. */
   CompletionStage<Reply> wake(int entity, int events) {
-    return askAndCheck(entity, 0, 0, Account.Stop::new, reply -> reply.count() == events);
-  }
-
-  /** Returns the node that ran an entity when {@link #start} asked it. */
-  int home(int entity) {
-    return homes[entity];
+    return askAndCheck(entity, 0, Account.Stop::new, reply -> reply.count() == events);
   }
 
   /** Returns when the first entities are in memory. */
@@ -123,22 +106,7 @@ final class Accounts {
 
   /** Returns when these entities are in memory. */
   void start(IntStream entities) {
-    forEach(
-        entities,
-        entity ->
-            askPatiently(entity, Account.Get::new)
-                .thenApply(reply -> homes[entity] = (byte) reply.node()));
-  }
-
-  /** Has each entity store so many events and leave memory. */
-  void fill(IntStream entities, int events) {
-    Requests.forEach(
-        nodes.system(0),
-        entities,
-        Requests.WRITERS,
-        entity ->
-            askPatiently(entity, replyTo -> new Account.Fill(events, replyTo))
-                .thenRun(() -> nodes.answers().noteStored(events)));
+    forEach(entities, entity -> askPatiently(entity, Account.Get::new));
   }
 
   /** Has entities leave memory. */
@@ -148,12 +116,11 @@ final class Accounts {
 
   private CompletionStage<Reply> askPatiently(
       int entity, Function<ActorRef<Reply>, Command> command) {
-    return Requests.patiently(() -> ask(entity, entity % nodes.size(), command));
+    return Requests.patiently(() -> ask(entity, command));
   }
 
-  private CompletionStage<Reply> ask(
-      int entity, int node, Function<ActorRef<Reply>, Command> command) {
-    return nodes.sharding(node).entityRefFor(type, prefix + entity).ask(command, ASK_TIMEOUT);
+  private CompletionStage<Reply> ask(int entity, Function<ActorRef<Reply>, Command> command) {
+    return own.sharding().entityRefFor(type, prefix + entity).ask(command, ASK_TIMEOUT);
   }
 
   /** Returns the numbers of events that each entity was sent and has acknowledged, as one word. */
@@ -179,14 +146,14 @@ final class Accounts {
    */
   long readBack() {
     CurrentEventsByPersistenceIdQuery journal =
-        nodes.readJournal(CurrentEventsByPersistenceIdQuery.class);
+        own.readJournal(CurrentEventsByPersistenceIdQuery.class);
     LongAdder read = new LongAdder();
     forEach(
         IntStream.range(0, sent.length()).filter(entity -> sent.get(entity) > 0),
         entity ->
             journal
                 .currentEventsByPersistenceId(persistenceId(entity), 0, Long.MAX_VALUE)
-                .runFold(0L, Accounts::countIntact, nodes.system(0))
+                .runFold(0L, Accounts::countIntact, own.system())
                 .thenApply(stored -> {
                   checkCount(entity, stored);
                   read.add(stored);
@@ -195,19 +162,7 @@ final class Accounts {
     return read.sum();
   }
 
-  /** Fails unless each entity counts as many events as it has acknowledged. */
-  void checkCounts() {
-    forEach(
-        IntStream.range(0, sent.length()),
-        entity ->
-            askPatiently(entity, Account.Get::new)
-                .thenApply(reply -> {
-                  checkCount(entity, reply.count());
-                  return reply;
-                }));
-  }
-
-  String persistenceId(int entity) {
+  private String persistenceId(int entity) {
     return PersistenceId.of(type.name(), prefix + entity).id();
   }
 
@@ -230,6 +185,6 @@ final class Accounts {
   }
 
   private <T> void forEach(IntStream entities, IntFunction<CompletionStage<T>> request) {
-    Requests.forEach(nodes.system(0), entities, PARALLELISM, request);
+    Requests.forEach(own.system(), entities, PARALLELISM, request);
   }
 }

@@ -2,34 +2,31 @@ package io.troupe.bench.events;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** One kind of call that applications make, with the size of its input. */
 record Call(Kind kind, int size) {
 
-  /** The kinds, each with a small and a large size. */
+  /** The kinds, each with the unit of its size, and its largest size. */
   enum Kind {
-    PERSIST("a write of %,d event(s)", 1, 1_000, 5_000),
-    EVENT("a write of one event of %,d bytes", 10_000, 1_000_000, Documents.MAX_BYTES),
-    STATE("a write of a state of %,d bytes", 1_000, 1_000_000, Documents.MAX_BYTES),
-    SNAPSHOT("an event and a snapshot of %,d bytes", 1_000, 1_000_000, Documents.MAX_BYTES),
-    FROM_STATE("a recovery from a state of %,d bytes", 1_000, 1_000_000, Documents.MAX_BYTES),
-    FROM_SNAPSHOT("a recovery from a snapshot of %,d bytes", 1_000, 1_000_000, Documents.MAX_BYTES),
-    RECOVERY("a recovery of %,d events", 100, 20_000, 100_000),
-    PAGE("a page of %,d rows, against one SQL query", 20, 1_000, 1_000),
-    LIVE("from a command with %,d event(s) to a live query", 1, 1_000, 5_000),
-    KEYED("an ask with a key and %,d event(s)", 1, 100, 1_000),
-    SEND("a durable send to %,d receiver(s)", 1, 100, 1_000);
+    PERSIST("a write of %s", "event", 5_000),
+    EVENT("a write of an event of %s", "byte", Documents.MAX_BYTES),
+    STATE("a write of a durable state of %s", "byte", Documents.MAX_BYTES),
+    SNAPSHOT("an event and a snapshot of %s", "byte", Documents.MAX_BYTES),
+    FROM_STATE("a recovery from a durable state of %s", "byte", Documents.MAX_BYTES),
+    FROM_SNAPSHOT("a recovery from a snapshot of %s", "byte", Documents.MAX_BYTES),
+    RECOVERY("a recovery of %s", "event", 100_000),
+    LIVE("from a command with %s to a live query", "event", 5_000),
+    KEYED("an ask with an idempotency key and %s", "event", 1_000),
+    SEND("an outbox message to %s, against a plain message", "receiver", 1_000),
+    PAGE("a view's page of %s, against one SQL query", "row", 1_000);
 
     private final String title;
-    private final int small;
-    private final int large;
+    private final String unit;
     private final int largest;
 
-    Kind(String title, int small, int large, int largest) {
+    Kind(String title, String unit, int largest) {
       this.title = title;
-      this.small = small;
-      this.large = large;
+      this.unit = unit;
       this.largest = largest;
     }
   }
@@ -40,11 +37,21 @@ record Call(Kind kind, int size) {
     }
   }
 
-  /** Returns each kind with its small and its large size. */
-  static List<Call> all() {
-    return Stream.of(Kind.values())
-        .flatMap(kind -> Stream.of(new Call(kind, kind.small), new Call(kind, kind.large)))
-        .toList();
+  /** Returns the calls that the manual's page on performance shows. */
+  static List<Call> ofThePage() {
+    return List.of(
+        new Call(Kind.PERSIST, 1),
+        new Call(Kind.PERSIST, 1_000),
+        new Call(Kind.EVENT, 1_000_000),
+        new Call(Kind.STATE, 1_000_000),
+        new Call(Kind.SNAPSHOT, 1_000_000),
+        new Call(Kind.RECOVERY, 100),
+        new Call(Kind.RECOVERY, 20_000),
+        new Call(Kind.LIVE, 1),
+        new Call(Kind.KEYED, 1),
+        new Call(Kind.SEND, 1),
+        new Call(Kind.PAGE, 20),
+        new Call(Kind.PAGE, 1_000));
   }
 
   /** Reads what {@link #toString} returns. */
@@ -57,7 +64,8 @@ record Call(Kind kind, int size) {
   }
 
   String title() {
-    return String.format(Locale.ROOT, kind.title, size);
+    String amount = String.format(Locale.ROOT, "%,d %s%s", size, kind.unit, size == 1 ? "" : "s");
+    return kind.title.formatted(amount);
   }
 
   @Override

@@ -45,12 +45,7 @@ final class Calls {
   /** Starts the types that only calls use. All nodes need them. */
   Calls(Application own) {
     this.own = own;
-    for (int node = 0; node < own.size(); node++) {
-      startTypes(own.sharding(node));
-    }
-  }
-
-  private void startTypes(ClusterSharding sharding) {
+    ClusterSharding sharding = own.sharding();
     start(sharding, Documents.AS_EVENT, Documents.AsEvent::new);
     start(sharding, Documents.AS_SNAPSHOT, Documents.AsSnapshot::new);
     start(sharding, Documents.AS_STATE, Documents.AsState::new);
@@ -124,8 +119,8 @@ final class Calls {
     accounts.start(ENTITIES);
     return number ->
         events == 1
-            ? accounts.post(number % ENTITIES, 0)
-            : accounts.postAll(number % ENTITIES, 0, Order.randomIds(events));
+            ? accounts.post(number % ENTITIES)
+            : accounts.postAll(number % ENTITIES, Order.randomIds(events));
   }
 
   private TimedCall saves(EntityTypeKey<Documents.Command> type, String prefix, int bytes) {
@@ -164,7 +159,7 @@ final class Calls {
 
   private EntityRef<Documents.Command> document(
       EntityTypeKey<Documents.Command> type, String prefix, int entity) {
-    return own.sharding(0).entityRefFor(type, prefix + "-" + entity);
+    return own.sharding().entityRefFor(type, prefix + "-" + entity);
   }
 
   private CompletionStage<?> save(
@@ -185,10 +180,10 @@ final class Calls {
     for (int left = events; left > 0; left -= EVENTS_IN_FILL) {
       int count = Math.min(left, EVENTS_IN_FILL);
       Requests.forEach(
-          own.system(0),
+          own.system(),
           IntStream.range(0, entities),
           entities,
-          entity -> accounts.postAll(entity, 0, Order.randomIds(count)));
+          entity -> accounts.postAll(entity, Order.randomIds(count)));
     }
     accounts.stop(IntStream.range(0, entities));
     return recoveries(entities, entity -> accounts.wake(entity, events));

@@ -3,6 +3,7 @@ package io.troupe.bench.events;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.Page;
 import io.troupe.bench.driver.Rounds;
 import io.troupe.bench.driver.RunFailed;
 import java.io.IOException;
@@ -70,22 +71,14 @@ final class Contest {
   /** Starts a contestant, and warms it up with these loads for about so many seconds at most. */
   void start(Contestant contestant, List<Load> loads, double seconds)
       throws RunFailed, IOException {
-    start(contestant, /* pastEntities= */ 0, loads, seconds);
-  }
-
-  /** Does the same on a store that begins with the {@link Past} of so many entities. */
-  void start(Contestant contestant, int pastEntities, List<Load> loads, double seconds)
-      throws RunFailed, IOException {
     if (seconds > 0) {
       awaitRest(); // the time until this one is warm must not depend on the others
     }
     say("starting " + contestant.option());
     long beganNanos = System.nanoTime();
-    ContestantJvms jvms =
-        new ContestantJvms(contestant, entities, roundTrip, forks, ContestantJvms.WARM_UP_FLAGS);
+    ContestantJvms jvms = new ContestantJvms(contestant, entities, roundTrip, forks);
     running.put(contestant, jvms);
     say(contestant.option() + " runs, with the pids " + jvms.pids());
-    jvms.fill(pastEntities);
     boolean isWarm = warmUp(contestant, loads, seconds);
     MeasuredRun counts = jvms.counts();
     double cpuSeconds =
@@ -208,12 +201,11 @@ final class Contest {
   }
 
   /**
-   * Reads all events back, stops the contestants, and returns the report.
+   * Reads all events back, stops the contestants, and tells the page how far to trust the run.
    *
-   * @param findings come first in the report
-   * @throws RunFailed with the report, if an answer was wrong
+   * @throws RunFailed if an answer was wrong
    */
-  String finish(String findings) throws RunFailed, IOException {
+  void finish(Page page) throws RunFailed, IOException {
     double wrong = 0;
     for (Contestant contestant : running.keySet()) {
       say("reading back from " + contestant.option());
@@ -222,10 +214,11 @@ final class Contest {
       report.addReadBack(contestant, jvmsOf(contestant).readBack(), counts);
       jvmsOf(contestant).close();
     }
+    System.err.print("\n" + report.details());
+    page.note(report.checks());
     if (wrong > 0) {
-      throw new RunFailed(findings + report + "\nThe run has failed, as answers were wrong.");
+      throw new RunFailed("the run has failed, as answers were wrong");
     }
-    return findings + report;
   }
 
   private void say(String what) {

@@ -10,10 +10,11 @@ import io.troupe.bench.events.Contest.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** The turns of a {@link Contest} as Markdown: a table of all figures, and one of ratios. */
+/** The turns of a {@link Contest} as Markdown: all their figures, and the checks of the run. */
 final class ContestReport {
   /** A JVM has finished compiling if it compiles for less than this share of a turn. */
   static final int WARM_PERCENT = 5;
@@ -50,15 +51,8 @@ final class ContestReport {
           .text("the compilers rest");
 
   private final Table figures = new Table().text("load").text("contestant");
-  private final Table ratios =
-      new Table()
-          .text("load")
-          .text("contestant")
-          .text("against")
-          .column("rate")
-          .column("p50")
-          .column("CPU for each");
   private final Map<Contestant, Double> mostCompiling = new HashMap<>();
+  private final Map<Contestant, Double> mostOthers = new HashMap<>();
   private final StringBuilder contestants = new StringBuilder();
 
   ContestReport() {
@@ -73,23 +67,8 @@ final class ContestReport {
         .collect(joining(", "));
   }
 
-  /** Adds the turns of entries that have alternated, with their ratios to the last entry. */
   void add(Map<Entry, List<MeasuredRun>> turns) {
     turns.forEach(this::addFigures);
-    List<Map.Entry<Entry, List<MeasuredRun>>> all = List.copyOf(turns.entrySet());
-    for (int place = 0; place < all.size() - 1; place++) {
-      var own = all.get(place);
-      var last = all.get(all.size() - 1);
-      if (own.getKey().load().perSecond() == last.getKey().load().perSecond()) {
-        ratios.row(
-            own.getKey().load(),
-            own.getKey().contestant().title(),
-            last.getKey(),
-            Sample.ofRatios(own.getValue(), last.getValue(), Figure.RATE).medianAndRange(),
-            Sample.ofRatios(own.getValue(), last.getValue(), Figure.P50_MILLIS).medianAndRange(),
-            Sample.ofRatios(own.getValue(), last.getValue(), Figure.CPU_MICROS).medianAndRange());
-      }
-    }
   }
 
   private void addFigures(Entry entry, List<MeasuredRun> runs) {
@@ -103,6 +82,8 @@ final class ContestReport {
     figures.row(row.toArray());
     mostCompiling.merge(
         entry.contestant(), Sample.of(runs, Figure.COMPILING_PERCENT).median(), Math::max);
+    mostOthers.merge(
+        entry.contestant(), Sample.of(runs, Figure.OTHERS_PERCENT).median(), Math::max);
   }
 
   void addWarmUp(Contestant contestant, MeasuredRun run, boolean isWarm) {
@@ -119,21 +100,29 @@ final class ContestReport {
   void addReadBack(Contestant contestant, MeasuredRun result, MeasuredRun counts) {
     double compiling = mostCompiling.getOrDefault(contestant, 0.0);
     contestants.append(
-        "- %s: %s wrong and %s missing answers%s. %s events read back. Its JVMs %s. %s%n"
-            .formatted(
-                contestant.title(),
-                Figure.WRONG.show(counts.get(Figure.WRONG)),
-                Figure.MISSING.show(counts.get(Figure.MISSING)),
-                counts.settings().isEmpty() ? "" : " (" + counts.settings() + ")",
-                Figure.VERIFIED.show(result.get(Figure.VERIFIED)),
-                compiling < WARM_PERCENT
-                    ? "had finished compiling"
-                    : "**were still compiling**: raise --warmup",
-                result.settings()));
+        String.format(
+            Locale.ROOT,
+            "- %s: %s wrong and %s missing answers%s. %s events read back. Other processes took up"
+                + " to %.0f %% of the cores. Its JVMs %s. %s%n",
+            contestant.title(),
+            Figure.WRONG.show(counts.get(Figure.WRONG)),
+            Figure.MISSING.show(counts.get(Figure.MISSING)),
+            counts.settings().isEmpty() ? "" : " (" + counts.settings() + ")",
+            Figure.VERIFIED.show(result.get(Figure.VERIFIED)),
+            mostOthers.getOrDefault(contestant, 0.0),
+            compiling < WARM_PERCENT
+                ? "had finished compiling"
+                : "**were still compiling**: raise --warmup",
+            result.settings()));
   }
 
-  @Override
-  public String toString() {
-    return warmUps + "\n" + figures + "\n" + ratios + "\n" + contestants;
+  /** Returns the tables of the warm-ups and of all loads. */
+  String details() {
+    return warmUps + "\n" + figures + "\n";
+  }
+
+  /** Returns a line for each contestant, with its bad answers and all that has disturbed it. */
+  String checks() {
+    return contestants.toString();
   }
 }

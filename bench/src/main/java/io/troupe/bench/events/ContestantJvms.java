@@ -9,7 +9,6 @@ import io.troupe.bench.driver.ForkedNodes;
 import io.troupe.bench.driver.MeasuredRun;
 import io.troupe.bench.driver.ResourceUse;
 import io.troupe.bench.driver.RunFailed;
-import io.troupe.bench.driver.Sample;
 import io.troupe.bench.driver.Share;
 import io.troupe.bench.events.NodeMain.Step;
 import io.troupe.testkit.multijvm.FreePorts;
@@ -47,7 +46,7 @@ final class ContestantJvms implements AutoCloseable {
    * method from its queue because nobody has called it for 50 ms. Its threads stay, so that their
    * CPU time can be read.
    */
-  static final List<String> WARM_UP_FLAGS =
+  private static final List<String> WARM_UP_FLAGS =
       List.of(
           "-XX:CICompilerCount=3",
           "-XX:-UseDynamicNumberOfCompilerThreads",
@@ -57,19 +56,9 @@ final class ContestantJvms implements AutoCloseable {
   private final DelayedNetwork network;
   private final Optional<Postgres> database;
   private final ForkedNodes nodes;
-  private int pastEntities;
 
-  /**
-   * Starts all processes, and returns when an entity has answered each node.
-   *
-   * @param flags of each JVM, which those of {@code forks} override
-   */
-  ContestantJvms(
-      Contestant contestant,
-      int entities,
-      Duration roundTrip,
-      ForkedJvm.Options forks,
-      List<String> flags)
+  /** Starts all processes, and returns when an entity has answered each node. */
+  ContestantJvms(Contestant contestant, int entities, Duration roundTrip, ForkedJvm.Options forks)
       throws RunFailed, IOException {
     Deployment deployment = contestant.deployment();
     this.store = deployment.store();
@@ -86,7 +75,7 @@ final class ContestantJvms implements AutoCloseable {
         new ForkedNodes(
             forks,
             contestant.option(),
-            flags,
+            WARM_UP_FLAGS,
             NodeMain.class,
             deployment.nodes(),
             node ->
@@ -121,12 +110,6 @@ final class ContestantJvms implements AutoCloseable {
     return nodes.processes().map(ProcessHandle::pid).toList();
   }
 
-  /** Stores the {@link Past} of so many entities. */
-  void fill(int entities) throws RunFailed, IOException {
-    pastEntities = entities;
-    nodes.askAll(Step.FILL + " " + entities);
-  }
-
   /** Returns when the entities of a load are in memory, and all that it reads is stored. */
   void prepare(Load load) throws RunFailed, IOException {
     if (load.call().isPresent()) {
@@ -150,7 +133,7 @@ final class ContestantJvms implements AutoCloseable {
    */
   MeasuredRun turn(Load load, double seconds, double restSeconds) throws RunFailed, IOException {
     prepare(load);
-    if (load.kind() == Load.Kind.BESIDE_A_REPLAY || load.kind() == Load.Kind.CALL) {
+    if (load.kind() == Load.Kind.CALL) {
       // Autovacuum may not have seen the new rows yet, and a query would get a bad plan.
       database.ifPresent(server -> server.execute("analyze"));
     }
@@ -210,25 +193,11 @@ final class ContestantJvms implements AutoCloseable {
         .with(Figure.COMPILER_SECONDS, nodes.compilerCpuNanos() / 1e9);
   }
 
-  /** Returns when each shard of Troupe has its preferred leader. */
-  void awaitSpread() throws RunFailed, IOException {
-    nodes.askAll(Step.SPREAD.name());
-  }
-
-  /** Returns the highest sum of the terms that the replicas of one node of Troupe have. */
-  double terms() throws RunFailed, IOException {
-    return Sample.of(nodes.askAll(Step.TERMS.name()), Figure.ELECTIONS).percentile(100);
-  }
-
   private List<MeasuredRun> run(Load load, double seconds) throws RunFailed, IOException {
     if (load.call().isPresent()) {
       return List.of(nodes.ask(0, Step.CALL + " " + load.call().get() + " " + seconds));
-    } else if (load.kind() != Load.Kind.BESIDE_A_REPLAY) {
-      return nodes.askAll(Step.RUN + " " + load.kind() + " " + load.perSecond() + " " + seconds);
     }
-    nodes.askAll(Step.OFFER + " " + load.perSecond());
-    nodes.askAll(Step.REPLAY + " " + pastEntities);
-    return nodes.askAll(Step.OFFER + " 0");
+    return nodes.askAll(Step.RUN + " " + load.kind() + " " + load.perSecond() + " " + seconds);
   }
 
   /** Waits until compilers, compactions and standbys have caught up, for some seconds at most. */
@@ -299,25 +268,9 @@ final class ContestantJvms implements AutoCloseable {
         .sum();
   }
 
-  void printLogs() throws IOException {
-    nodes.printLogs();
-  }
-
-  /** Returns the number of nodes that run. */
-  int size() {
+  /** Returns the number of nodes. */
+  private int size() {
     return nodes.size();
-  }
-
-  void stopLastNode() throws RunFailed, IOException {
-    nodes.ask(nodes.size() - 1, Step.STOP.name());
-    nodes.closeLast();
-  }
-
-  /** Fails if Troupe misses another number of nodes, or does not serve all shards. */
-  void checkAway(int count) throws RunFailed, IOException {
-    if (store == Store.TROUPE) {
-      nodes.ask(0, Step.CHECK_AWAY + " " + count);
-    }
   }
 
   /**

@@ -2,14 +2,12 @@ package io.troupe.bench.events;
 
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.MeasuredRun;
-import io.troupe.bench.driver.Plot;
 import io.troupe.bench.driver.Sample;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The turns of one contestant at fixed rates, and the search for its highest rate. */
@@ -36,7 +34,7 @@ final class LatencyCurve {
   }
 
   /** Returns the next rate above the highest kept one, if any was tried. */
-  Optional<Integer> nextMissed() {
+  private Optional<Integer> nextMissed() {
     return Optional.ofNullable(turnsByRate.higherKey(highestKept()));
   }
 
@@ -54,11 +52,8 @@ final class LatencyCurve {
     return nextMissed().map(missed -> (kept + missed) / 2).filter(rate -> kept > 0 && rate > kept);
   }
 
-  /** Returns the medians of a figure over the rate. */
-  Plot.Line line(String name, Figure figure) {
-    SortedMap<Double, Double> points = new TreeMap<>();
-    turnsByRate.forEach(
-        (rate, turns) -> points.put((double) rate, Sample.of(turns, figure).median()));
-    return new Plot.Line(name, points);
+  /** Returns the median of a figure at a rate, unless that rate was not offered. */
+  Optional<Double> median(int rate, Figure figure) {
+    return Optional.ofNullable(turnsByRate.get(rate)).map(it -> Sample.of(it, figure).median());
   }
 }

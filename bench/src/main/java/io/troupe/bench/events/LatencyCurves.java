@@ -2,7 +2,7 @@ package io.troupe.bench.events;
 
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.MeasuredRun;
-import io.troupe.bench.driver.Plot;
+import io.troupe.bench.driver.Page;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.driver.Table;
 import io.troupe.bench.events.Contest.Entry;
@@ -23,9 +23,6 @@ final class LatencyCurves {
   /** Small batches run other code than full speed does, so the warm-up has both. */
   static final List<Load> WARM_UP =
       List.of(Load.atFullSpeed(Load.Kind.EVENTS), new Load(Load.Kind.EVENTS, 1000));
-
-  private static final Plot.Axis MILLIS =
-      new Plot.Axis(List.of(0.1, 1.0, 10.0, 100.0, 1e3, 1e4), /* isLogarithmic= */ true);
 
   private final Map<Contestant, LatencyCurve> curves = new LinkedHashMap<>();
   private final SortedSet<Integer> rates;
@@ -72,32 +69,22 @@ final class LatencyCurves {
     return Objects.requireNonNull(curves.get(contestant));
   }
 
-  Table highestRates() {
-    Table table =
-        new Table()
-            .text("contestant")
-            .column("highest rate with p99 under " + LatencyCurve.LIMIT_MILLIS + " ms")
-            .column("next rate that was tried");
-    curves.forEach((contestant, curve) ->
-        table.row(
-            contestant.title(),
-            curve.highestKept() == 0 ? "none" : Figure.RATE.show(curve.highestKept()),
-            curve.nextMissed().map(Figure.RATE::show).orElse("none")));
-    return table;
-  }
-
-  String picture() {
-    List<Double> marks = rates.stream().map(Integer::doubleValue).toList();
-    return new Plot(new Plot.Axis(marks, /* isLogarithmic= */ true))
-        .panel("p50, ms", MILLIS, lines(Figure.P50_MILLIS))
-        .panel("p99, ms", MILLIS, lines(Figure.P99_MILLIS))
-        .panel("CPU, % of all cores", Plot.Axis.upTo(100), lines(Figure.CPU_PERCENT))
-        .finish("events offered in a second");
-  }
-
-  private List<Plot.Line> lines(Figure figure) {
-    return curves.entrySet().stream()
-        .map(curve -> curve.getValue().line(curve.getKey().title(), figure))
-        .toList();
+  /** Gives an empty table its columns, and a row for each of the rates that was offered. */
+  void fill(Table table) {
+    table.column("events/s", "%,d");
+    for (Contestant it : curves.keySet()) {
+      table.column(it.title() + ": p50, ms").column("p99, ms").column("% of the CPU");
+    }
+    for (int rate : rates) {
+      List<Object> row = new ArrayList<>(List.of(rate));
+      for (LatencyCurve curve : curves.values()) {
+        for (Figure figure : List.of(Figure.P50_MILLIS, Figure.P99_MILLIS, Figure.CPU_PERCENT)) {
+          row.add(curve.median(rate, figure).map(Page::number).orElse(""));
+        }
+      }
+      if (curves.values().stream().anyMatch(it -> it.median(rate, Figure.RATE).isPresent())) {
+        table.print(row.toArray());
+      }
+    }
   }
 }

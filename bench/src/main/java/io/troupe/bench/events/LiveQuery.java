@@ -23,7 +23,7 @@ final class LiveQuery implements TimedCall {
   private static final int ENTITIES = 12;
   private static final long MAX_SECONDS = 60;
 
-  /** The rival's interval between queries. */
+  /** The baseline's interval between queries. */
   private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Answers answers;
@@ -46,7 +46,7 @@ final class LiveQuery implements TimedCall {
             .grouped(events)
             .viaMat(KillSwitches.single(), Keep.right())
             .to(Sink.foreach(write -> next.complete(write)))
-            .run(own.system(0));
+            .run(own.system());
     call(0).toCompletableFuture().join(); // the query first passes the older events of the store
   }
 
@@ -69,7 +69,7 @@ final class LiveQuery implements TimedCall {
     CompletableFuture<List<EventEnvelope>> found = new CompletableFuture<>();
     next = found;
     return accounts
-        .postAll(number % ENTITIES, 0, ids)
+        .postAll(number % ENTITIES, ids)
         .thenComposeAsync(
             _ ->
                 answers.check(

@@ -7,6 +7,7 @@ import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.ForkedNodes;
 import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.Page;
 import io.troupe.bench.driver.ResourceUse;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.driver.Share;
@@ -15,9 +16,7 @@ import io.troupe.bench.events.MigrateMain.Step;
 import io.troupe.bench.events.OldJournal.Booked;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -60,7 +59,7 @@ public final class MigrateBenchmark extends Benchmark {
       description = "Measure only the old cluster, in so many turns with and without the triggers.")
   private int triggerTurns;
 
-  @Option(names = "--rate", description = "Asks a second, each of which stores an event.")
+  @Option(names = "--rate", description = "Asks/s, each of which stores an event.")
   private int rate = 200;
 
   @Option(names = "--seconds", description = "The load on Troupe before the rollback.")
@@ -70,83 +69,86 @@ public final class MigrateBenchmark extends Benchmark {
   private boolean skipsVerify;
 
   @Override
-  protected boolean run() throws IOException {
+  protected void checkOptions() {
     requireAtLeast(1, "--entities", List.of(entities));
     requireAtLeast(1, "--rate", List.of(rate));
     requireAtLeast(1, "--seconds", List.of(seconds));
-    Path scratch = scratch();
-    // PostgreSQL may run as another user.
-    Files.setPosixFilePermissions(scratch, PosixFilePermissions.fromString("rwx--x--x"));
+  }
+
+  @Override
+  protected void run(Path scratch, Page page) throws RunFailed, IOException {
     try (Postgres database = new Postgres(scratch, /* standbyCount= */ 0)) {
       OldJournal.filled(database, entities, EVENTS_EACH).addDurableStates(states);
       database.execute("alter table event_journal add arrived timestamptz");
       database.execute("alter table event_journal alter arrived set default clock_timestamp()");
       try (ForkedNodes old = start(scratch, database, "old", 1);
           ForkedNodes next = start(scratch, database, "new", NODES)) {
-        return measure(database, old, next);
+        measure(database, old, next, page);
       }
-    } catch (RunFailed e) {
-      System.err.println("\n" + e.getMessage());
-      return false;
     }
   }
 
-  private boolean measure(Postgres database, ForkedNodes old, ForkedNodes next)
+  private void measure(Postgres database, ForkedNodes old, ForkedNodes next, Page page)
       throws IOException, RunFailed {
     old.ask(0, Step.ANSWER.name());
-    next.askAll(Step.FOUNDED.name());
-    Watch watch = new Watch(database, old, next);
+    next.askAll(Step.BOOTSTRAPPED.name());
+    Watch watch = new Watch(page, database, old, next);
     next.ask(0, Step.START.name());
-    watch.print("start");
+    watch.note("start");
     if (triggerTurns > 0) {
       next.close();
-      return measureTriggers(database, old);
+      measureTriggers(database, old, page);
+      return;
     }
     old.ask(0, Step.OFFER + " " + rate);
     if (!skipsVerify) {
       double same = next.ask(0, Step.VERIFY.name()).get(Figure.VERIFIED);
-      watch.print("verify, which has found %,.0f entities the same".formatted(same));
+      watch.note("verify, which has found %,.0f entities the same".formatted(same));
     }
     ResourceUse.during(15);
     old.ask(0, Step.OFFER + " 0");
 
     String atCutover = database.execute("select max(ordering) from event_journal");
-    watch = new Watch(database, next);
+    watch = new Watch(page, database, next);
     old.killLast();
     next.ask(0, Step.CUTOVER.name());
     next.ask(0, Step.ANSWER.name());
-    watch.print("from the old cluster's stop to Troupe's first answer");
+    watch.note("from the old cluster's stop to Troupe's first answer");
 
     String news = "from event_journal where ordering > " + atCutover;
-    watch = new Watch(database, next);
+    watch = new Watch(page, database, next);
     next.askAll(Step.OFFER + " " + (double) rate / NODES);
     ResourceUse.during(seconds);
     Done load = Share.sum(next.askAll(Step.OFFER + " " + (double) rate / NODES));
-    watch.print(
+    watch.note(
         "load, with %,d failed asks and a p99 of %.0f ms"
             .formatted(load.failures(), load.latencies().getValueAtPercentile(99) / 1e6));
-    watch = new Watch(database, next);
+    watch = new Watch(page, database, next);
     next.ask(0, Step.ROLLBACK.name());
-    watch.print("rollback, under load");
+    watch.note("rollback, under load");
     next.askAll(Step.OFFER + " 0");
 
-    System.out.println("lag of the database in s, p50, p99 and most: " + lags(database, news));
-    System.out.printf(
-        "most heap of a node after a collection: %.0f MiB%n",
-        next.askAll(Step.HEAP.name()).stream()
-            .mapToDouble(heap -> heap.get(Figure.PEAK_MEBIBYTES))
-            .max()
-            .orElseThrow());
+    page.note("lag of the database in s, p50, p99 and most: " + lags(database, news));
+    page.note(
+        String.format(
+            Locale.ROOT,
+            "most heap of a node after a collection: %.0f MiB",
+            next.askAll(Step.HEAP.name()).stream()
+                .mapToDouble(heap -> heap.get(Figure.PEAK_MEBIBYTES))
+                .max()
+                .orElseThrow()));
     List<MeasuredRun> counts = next.askAll(Step.COUNT.name());
-    System.out.printf(
-        "the database has each of %,.0f acknowledged asks once, and %,.0f asks that have failed%n",
-        counts.stream().mapToDouble(count -> count.get(Figure.VERIFIED)).sum(),
-        counts.stream().mapToDouble(count -> count.get(Figure.TROUBLED)).sum());
-    return true;
+    page.note(
+        String.format(
+            Locale.ROOT,
+            "the database has each of %,.0f acknowledged asks once, and %,.0f asks that have"
+                + " failed",
+            counts.stream().mapToDouble(count -> count.get(Figure.VERIFIED)).sum(),
+            counts.stream().mapToDouble(count -> count.get(Figure.TROUBLED)).sum()));
   }
 
   /** The new nodes are stopped, as they would take the old cluster's cores. */
-  private boolean measureTriggers(Postgres database, ForkedNodes old)
+  private void measureTriggers(Postgres database, ForkedNodes old, Page page)
       throws IOException, RunFailed {
     old.ask(0, Step.SATURATE + " " + 4 * TURN_SECONDS);
     double[] ratios = new double[triggerTurns];
@@ -157,13 +159,13 @@ public final class MigrateBenchmark extends Benchmark {
       ratios[turn] = beginsWith ? first / second : second / first;
     }
     Arrays.sort(ratios);
-    System.out.printf(
-        Locale.ROOT,
-        "with the triggers, against without: %.2f (%.2f to %.2f)%n",
-        ratios[triggerTurns / 2],
-        ratios[0],
-        ratios[triggerTurns - 1]);
-    return true;
+    page.note(
+        String.format(
+            Locale.ROOT,
+            "with the triggers, against without: %.2f (%.2f to %.2f)",
+            ratios[triggerTurns / 2],
+            ratios[0],
+            ratios[triggerTurns - 1]));
   }
 
   private static double eventsPerSecond(Postgres database, ForkedNodes old, boolean hasTriggers)
@@ -180,7 +182,7 @@ public final class MigrateBenchmark extends Benchmark {
       throw new IllegalStateException("an ask has failed, or the triggers were not switched");
     }
     double rate = load.operations() * 1e9 / load.nanos();
-    System.out.printf(
+    System.err.printf(
         Locale.ROOT, "%s triggers: %,.0f events/s%n", hasTriggers ? "with" : "without", rate);
     return rate;
   }
@@ -234,12 +236,14 @@ public final class MigrateBenchmark extends Benchmark {
 
   /** Times steps, and tells how much of the cores other programs have taken meanwhile. */
   private static final class Watch {
+    private final Page page;
     private final Postgres database;
     private final List<ForkedNodes> clusters;
     private ResourceUse before = ResourceUse.now();
     private Map<Long, Long> ownNanos;
 
-    Watch(Postgres database, ForkedNodes... clusters) {
+    Watch(Page page, Postgres database, ForkedNodes... clusters) {
+      this.page = page;
       this.database = database;
       this.clusters = List.of(clusters);
       this.ownNanos = ownNanos();
@@ -255,7 +259,7 @@ public final class MigrateBenchmark extends Benchmark {
                   Math::max));
     }
 
-    void print(String step) {
+    void note(String step) {
       ResourceUse used = ResourceUse.now().minus(before);
       double cores = (double) used.wallNanos() * Runtime.getRuntime().availableProcessors();
       long own =
@@ -263,12 +267,14 @@ public final class MigrateBenchmark extends Benchmark {
               .mapToLong(it -> Math.max(0, it.getValue() - ownNanos.getOrDefault(it.getKey(), 0L)))
               .sum();
       double others = used.shareOfOthers() - own / cores;
-      System.out.printf(
-          Locale.ROOT,
-          "%s: %.1f s (%.0f %% CPU of others)%n",
-          step,
-          used.wallNanos() / 1e9,
-          100 * Math.max(0, others));
+      page.note(
+          String.format(
+              Locale.ROOT,
+              "%s: %.1f s (%.0f %% CPU of others)",
+              step,
+              used.wallNanos() / 1e9,
+              100 * Math.max(0, others)));
+      System.err.println("done: " + step);
       before = ResourceUse.now();
       ownNanos = ownNanos();
     }

@@ -63,8 +63,8 @@ final class MigrateMain implements ForkedJvm.Program {
     OFFER,
     /** SECONDS: has some callers store events as fast as they can. */
     SATURATE,
-    /** Is answered when the store is founded. */
-    FOUNDED,
+    /** Is answered when the cluster is bootstrapped. */
+    BOOTSTRAPPED,
     START,
     VERIFY,
     CUTOVER,
@@ -114,7 +114,7 @@ final class MigrateMain implements ForkedJvm.Program {
       case OFFER -> Share.of(load.change(Double.parseDouble(words[1])));
       case SATURATE ->
           Share.of(ClosedLoop.run(CALLERS, Double.parseDouble(words[1]), (_, _) -> book()));
-      case FOUNDED -> {
+      case BOOTSTRAPPED -> {
         admin().migration().toCompletableFuture().join();
         yield DONE;
       }

@@ -1,16 +1,10 @@
 package io.troupe.bench.events;
 
 import com.sun.management.ThreadMXBean;
-import io.troupe.actors.GroupStatus;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
-import io.troupe.bench.driver.Leaders;
 import io.troupe.bench.driver.MeasuredRun;
 import io.troupe.bench.driver.Share;
-import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.ShardingStatus;
-import io.troupe.sharding.ring.Health;
-import io.troupe.testkit.multijvm.Waiting;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,12 +22,6 @@ final class NodeMain implements ForkedJvm.Program {
     PREPARE,
     /** KIND PER_SECOND SECONDS: is answered with the node's {@link Share} of the load. */
     RUN,
-    /** PER_SECOND: offers events until the next such request; is answered with the load before. */
-    OFFER,
-    /** ENTITIES: stores the node's share of the {@link Past}. */
-    FILL,
-    /** ENTITIES: is answered when the node's workers have replayed the {@link Past}. */
-    REPLAY,
     /** EVENTS: stores the node's share of so many events. */
     AGE,
     /** Starts the types of all {@link Call}s. */
@@ -46,37 +34,25 @@ final class NodeMain implements ForkedJvm.Program {
      * Is answered with the counts of {@link Answers}, the garbage, and the seconds of compiling.
      */
     COUNTS,
-    /** Is answered when each shard of Troupe has its preferred leader. */
-    SPREAD,
-    /** Is answered with the sum of the terms of the node's replicas. */
-    TERMS,
     /** Is answered with the text of what the node's callers have written. */
     WRITES,
     /** That text of each other node: is answered with the events read back, and the settings. */
-    READ_BACK,
-    /** COUNT: fails unless so many nodes of Troupe are away, and all shards are served. */
-    CHECK_AWAY,
-    /** Ends the ActorSystem in order. */
-    STOP
+    READ_BACK
   }
 
   private static final MeasuredRun DONE = new MeasuredRun(Map.of(), "");
 
   private final Application own;
   private final EntityWorkload workload;
-  private final TagReplay replay;
   private @Nullable Calls calls;
-  private final int node;
-  private final int nodes;
 
   private NodeMain(String[] arguments, Path directory) {
     Store store = Store.valueOf(arguments[0]);
-    this.node = Integer.parseInt(arguments[1]);
-    this.nodes = Integer.parseInt(arguments[2]);
+    int node = Integer.parseInt(arguments[1]);
+    int nodes = Integer.parseInt(arguments[2]);
     String settings = arguments[5] + "\ntroupe.data-dir = \"%s\"\n".formatted(directory);
-    this.own = new Application(store, node, Integer.parseInt(arguments[4]), settings);
+    this.own = new Application(store, Integer.parseInt(arguments[4]), settings);
     this.workload = new EntityWorkload(own, node, nodes, Integer.parseInt(arguments[3]));
-    this.replay = new TagReplay(own.system(0), store);
   }
 
   /** Arguments: store, the node's number, numbers of nodes and of entities, port, settings. */
@@ -88,7 +64,7 @@ final class NodeMain implements ForkedJvm.Program {
   public MeasuredRun answer(String request) {
     String[] words = request.split(" ", -1);
     return switch (Step.valueOf(words[0])) {
-      case CREATE_SCHEMA -> after(this::createSchema);
+      case CREATE_SCHEMA -> after(own::createSchema);
       case READY -> after(workload::awaitAnswer);
       case PREPARE -> after(() -> workload.prepare(Load.Kind.valueOf(words[1])));
       case RUN ->
@@ -96,20 +72,11 @@ final class NodeMain implements ForkedJvm.Program {
               workload.run(
                   new Load(Load.Kind.valueOf(words[1]), Integer.parseInt(words[2])),
                   Double.parseDouble(words[3])));
-      case OFFER -> Share.of(workload.offer(Integer.parseInt(words[1])));
-      case FILL -> after(() -> fill(Integer.parseInt(words[1])));
-      case REPLAY ->
-          after(() -> replay.run(Past.share(Past.TAGS, node, nodes), Integer.parseInt(words[1])));
       case AGE -> after(() -> workload.age(Long.parseLong(words[1])));
       case START_CALLS -> after(this::calls);
       case PREPARE_CALL -> after(() -> calls().prepare(Call.parse(words[1])));
       case CALL -> Share.of(calls().run(Call.parse(words[1]), Double.parseDouble(words[2])));
       case COUNTS -> counts();
-      case SPREAD ->
-          after(() -> Waiting.until("the leaders are spread", () -> Leaders.areSpread(status())));
-      case TERMS ->
-          DONE.with(
-              Figure.ELECTIONS, status().replicas().stream().mapToLong(GroupStatus::term).sum());
       case WRITES -> new MeasuredRun(Map.of(), workload.writes());
       case READ_BACK -> {
         for (int other = 1; other < words.length; other++) {
@@ -118,8 +85,6 @@ final class NodeMain implements ForkedJvm.Program {
         yield new MeasuredRun(
             Map.of(Figure.VERIFIED, (double) workload.readBack()), own.leaseSetting());
       }
-      case CHECK_AWAY -> after(() -> checkAway(Integer.parseInt(words[1])));
-      case STOP -> after(own::close);
     };
   }
 
@@ -144,27 +109,5 @@ final class NodeMain implements ForkedJvm.Program {
         .with(
             Figure.SECONDS,
             ManagementFactory.getCompilationMXBean().getTotalCompilationTime() / 1e3);
-  }
-
-  private ShardingStatus status() {
-    return Waiting.get(ShardingAdmin.get(own.system(0)).status());
-  }
-
-  private void createSchema() {
-    own.createSchema();
-    replay.createTables();
-  }
-
-  private void fill(int entities) {
-    new Accounts(own, Account.TYPE, Past.PREFIX, entities)
-        .fill(Past.share(entities, node, nodes), Past.EVENTS_EACH);
-  }
-
-  private void checkAway(int count) {
-    Health health = ShardingAdmin.get(own.system(0)).health().orElseThrow();
-    if (health.away().size() != count || !health.unavailable().isEmpty()) {
-      throw new IllegalStateException(
-          "the store is not at rest; free the cores, or raise --warmup: " + health.problems());
-    }
   }
 }

@@ -27,7 +27,7 @@ final class OldJournal {
     database.createJournalTables();
     OldJournal journal = new OldJournal(database, entities);
     for (int event = 0; event < eventsEach; event++) {
-      journal.add(entities);
+      journal.addEventToEach();
     }
     database.execute("vacuum analyze");
     database.execute("checkpoint");
@@ -51,8 +51,7 @@ final class OldJournal {
     database.execute("vacuum analyze durable_state");
   }
 
-  /** Gives one event each to so many entities, evenly spread. The count must never grow. */
-  void add(int count) {
+  private void addEventToEach() {
     sequenceNr++;
     database.execute(
         """
@@ -61,18 +60,17 @@ final class OldJournal {
             adapter_manifest, event_ser_id, event_ser_manifest, event_payload)
           select 'Account|' || entity, %1$d, md5(entity::text)::uuid, %2$d, '', %3$d, '%4$s',
             convert_to(json_build_object('entity', entity, 'number', %1$d,
-              'note', rpad(md5(random()::text), %8$d, md5(random()::text)))::text, 'UTF8')
-          from (select turn * %5$d as entity from generate_series(0, %6$d) turn) entities
+              'note', rpad(md5(random()::text), %7$d, md5(random()::text)))::text, 'UTF8')
+          from generate_series(0, %5$d) entity
           returning ordering)
-        insert into event_tag select ordering, '%7$s' from added
+        insert into event_tag select ordering, '%6$s' from added
         """
             .formatted(
                 sequenceNr,
                 System.currentTimeMillis(),
                 JACKSON_JSON,
                 Booked.class.getName(),
-                entities / count,
-                count - 1,
+                entities - 1,
                 TAG,
                 NOTE_LENGTH));
   }

@@ -59,7 +59,10 @@ final class Pages {
   static void start(ReplicatedSharding sharding) {
     sharding.init(
         Entity.of(
-            TYPE, it -> new Account(PersistenceId.of(TYPE.name(), it.getEntityId()), 0, false)),
+            TYPE,
+            it ->
+                new Account(
+                    PersistenceId.of(TYPE.name(), it.getEntityId()), /* hasSnapshots= */ false)),
         DurableEffects.ofEvents(TYPE, Account.Posted.class, Account.State.class)
             .view(
                 VIEW,
@@ -74,11 +77,11 @@ final class Pages {
     Accounts accounts = new Accounts(own, TYPE, PREFIX, ENTITIES);
     accounts.start(ENTITIES);
     Requests.forEach(
-        own.system(0),
+        own.system(),
         IntStream.range(0, ENTITIES),
         Requests.WRITERS,
-        entity -> accounts.postAll(entity, 0, List.of(entity)));
-    Views views = Views.get(own.system(0));
+        entity -> accounts.postAll(entity, List.of(entity)));
+    Views views = Views.get(own.system());
     Waiting.get(views.whenReady(VIEW, _ -> {}));
     return (from, limit) ->
         views

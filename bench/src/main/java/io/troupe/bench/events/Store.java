@@ -1,6 +1,5 @@
 package io.troupe.bench.events;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ReplicatedSharding;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -48,19 +47,6 @@ public enum Store {
         db { driver = org.postgresql.Driver, queueSize = 100000 }
         db { numThreads = 10, minConnections = 10, maxConnections = 10 }
       }
-      """),
-
-  /** Cluster Sharding alone, on a journal that keeps nothing. */
-  NONE(
-      "",
-      """
-      pekko.persistence.journal.plugin = forgetful
-      pekko.persistence.snapshot-store.plugin = pekko.persistence.no-snapshot-store
-      forgetful {
-        class = io.troupe.bench.entity.ForgetfulJournal
-        plugin-dispatcher = pekko.actor.default-dispatcher
-        write-response-global-order = off
-      }
       """);
 
   static final String URL = "pekko-persistence-jdbc.shared-databases.slick.db.url";
@@ -85,8 +71,7 @@ public enum Store {
 
   /** Returns its settings as HOCON. */
   String settings() {
-    // Release 58752d80 does not know the key.
-    return this == TROUPE && ConfigFactory.defaultReference().hasPath(UNDER_LEASE)
+    return this == TROUPE
         ? settings + UNDER_LEASE + " = [" + Account.UNDER_LEASE.name() + "]"
         : settings;
   }

@@ -1,6 +1,5 @@
 package io.troupe.bench.events;
 
-import io.troupe.bench.events.Account.Posted;
 import io.troupe.projection.ReplicatedProjection;
 import io.troupe.testkit.multijvm.Waiting;
 import java.sql.Connection;
@@ -10,10 +9,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
-import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -32,7 +27,6 @@ import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
  * tag, as {@code pekko-persistence-jdbc} has no slices. Its offsets go to the store of the events.
  */
 public final class TagReplay {
-  private static final long MAX_MINUTES = 10;
 
   private final ActorSystem<?> system;
   private final Store store;
@@ -46,21 +40,8 @@ public final class TagReplay {
   }
 
   public void createTables() {
-    SharedSession session = sessionOf(Past.tag(0));
+    SharedSession session = sessionOf("");
     Waiting.get(JdbcProjection.createTablesIfNotExists(() -> session, system));
-  }
-
-  /** Returns when new workers have handled these tags of so many entities of the {@link Past}. */
-  void run(IntStream tags, int entities) {
-    CompletableFuture.allOf(
-            tags.mapToObj(tag -> start(tag, entities)).toArray(CompletableFuture<?>[]::new))
-        .orTimeout(MAX_MINUTES, TimeUnit.MINUTES)
-        .join();
-  }
-
-  private CompletableFuture<?> start(int tag, int entities) {
-    Counter counter = new Counter(Past.share(entities, tag, Past.TAGS).count());
-    return start(Past.tag(tag), counter, counter.ended);
   }
 
   /** Starts a new worker, and stops it when {@code ended} completes. */
@@ -96,28 +77,6 @@ public final class TagReplay {
       return new SharedSession(connection);
     } catch (SQLException e) {
       throw new IllegalStateException("a projection cannot connect to PostgreSQL", e);
-    }
-  }
-
-  /** Ends when it has had all events of so many entities. Only an entity's next event counts. */
-  private static final class Counter extends Handler<EventEnvelope<Posted>> {
-    private final CompletableFuture<Done> ended = new CompletableFuture<>();
-    private final Map<String, Long> last = new HashMap<>();
-    private long eventsLeft;
-
-    Counter(long entities) {
-      this.eventsLeft = entities * Past.EVENTS_EACH;
-    }
-
-    @Override
-    public CompletionStage<Done> process(EventEnvelope<Posted> next) {
-      if (next.event().number() == last.getOrDefault(next.persistenceId(), 0L) + 1) {
-        last.put(next.persistenceId(), next.event().number());
-        if (--eventsLeft == 0) {
-          ended.complete(Done.getInstance());
-        }
-      }
-      return CompletableFuture.completedFuture(Done.getInstance());
     }
   }
 }

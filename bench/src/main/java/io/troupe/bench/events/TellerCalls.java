@@ -30,7 +30,7 @@ final class TellerCalls {
 
   TellerCalls(Application own, String prefix) {
     this.own = own;
-    this.sharding = own.sharding(0);
+    this.sharding = own.sharding();
     this.prefix = prefix + "-";
   }
 
@@ -88,7 +88,7 @@ final class TellerCalls {
     Sends(int receivers) {
       this.receivers = receivers;
       this.listener =
-          own.system(0)
+          own.system()
               .systemActorOf(
                   Behaviors.<Credited>receiveMessage(credited -> {
                     hear(credited);

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 /**
  * The options of a run, which are the same for both sides.
  *
- * @param rate of the callers, a second; beside a replay it is {@link Side#RATE_BESIDE_REPLAY}
+ * @param rate the events/s of {@link Row#WRITES} and {@link Row#SATURATED_BACKUP}
+ * @param lowRate the events/s of {@link Row#BUSY_REBUILD} and {@link Row#BUSY_BACKUP}
  * @param seconds of {@link Row#WRITES}
  * @param replayed the events of {@link Row#REPLAY}
  */
@@ -15,6 +16,7 @@ record Plan(
     Dataset data,
     Set<Row> rows,
     int rate,
+    int lowRate,
     int seconds,
     int warmupSeconds,
     int replayed,

@@ -88,10 +88,10 @@ final class PostgresSide extends Side {
       replaceBackup(
           () -> report(Line.BACKUP, time("backup", () -> database.dumpTo(backup(), JOBS))));
     }
-    if (plan.has(Row.REFILL)) {
+    if (plan.has(Row.REBUILD)) {
       report(
-          Line.REFILL,
-          time("refill", () -> database.copyTo(Postgres.directoryOfStandby(directory, 1))));
+          Line.REBUILD,
+          time("rebuild", () -> database.copyTo(Postgres.directoryOfStandby(directory, 1))));
     }
   }
 

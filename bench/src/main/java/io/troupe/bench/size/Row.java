@@ -5,7 +5,7 @@ enum Row {
   /** Only fills the stores, as each run does that finds none. */
   FILL,
   RESTORE,
-  REFILL,
+  REBUILD,
   BACKUP,
   ALL,
   TAGS,
@@ -13,6 +13,8 @@ enum Row {
   WARM,
   COLD,
   WRITES,
-  BUSY_REFILL,
-  BUSY_BACKUP
+  BUSY_REBUILD,
+  BUSY_BACKUP,
+  /** A backup beside callers at the full rate. */
+  SATURATED_BACKUP
 }

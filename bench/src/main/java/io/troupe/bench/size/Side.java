@@ -64,6 +64,15 @@ abstract class Side {
     report.add(store, line, value);
   }
 
+  /** Measures some work, and the callers beside it. */
+  final void measureBesideCallers(String name, SizeNodes nodes, int rate, Work work)
+      throws RunFailed, IOException {
+    double[] seconds = {0};
+    ClosedLoop.Done asks =
+        besideCallers(nodes, rate, () -> seconds[0] = time(name + " beside callers", work));
+    report.addWorkBesideCallers(name, rate, seconds[0], asks);
+  }
+
   /** Returns the seconds of some work, and prints how much of the cores other processes took. */
   final double time(String name, Work work) throws RunFailed, IOException {
     return Rounds.<String>withOthers(
@@ -129,7 +138,7 @@ abstract class Side {
       reportP99(Line.WRITES_P99, besideCallers(nodes, plan.rate(), () -> pause(plan.seconds())));
     }
     if (plan.has(Row.REPLAY)) {
-      int events = (int) Math.min(plan.replayed(), data.events() / 2);
+      int events = plan.replayed();
       replay(nodes, events / 10);
       reportP99(
           Line.REPLAY_P99,
@@ -151,7 +160,7 @@ abstract class Side {
   }
 
   /** Returns the asks of the first node's callers during some work. */
-  final ClosedLoop.Done besideCallers(SizeNodes nodes, int rate, Work work)
+  private ClosedLoop.Done besideCallers(SizeNodes nodes, int rate, Work work)
       throws RunFailed, IOException {
     warmUpCallers(nodes);
     nodes.ask(0, Step.CALL, rate);

@@ -2,6 +2,7 @@ package io.troupe.bench.size;
 
 import io.troupe.bench.driver.Benchmark;
 import io.troupe.bench.driver.ForkedJvm;
+import io.troupe.bench.driver.Page;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.events.Store;
 import java.io.IOException;
@@ -20,11 +21,14 @@ import picocli.CommandLine.Option;
     name = "size",
     description = {
       "Fills three JVMs with 512 MB of heap each, and PostgreSQL, with the same events. Compares a",
-      "restore, a refill, a backup, reads, a replay, recoveries and writes. Needs Linux, and"
-          + " Debian's",
-      "package postgresql."
+      "backup, a restore, a rebuild, reads, a replay, recoveries and writes. Needs Linux, and",
+      "Debian's package postgresql."
     })
 public final class SizeBenchmark extends Benchmark {
+
+  /** The rule of {@link #canFill}, for messages. */
+  public static final String SIZE_RULE = "must be from 0.02 to 1,000";
+
   @Option(names = "--gigabytes", description = "Of all events, snapshots and states.")
   private double gigabytes = 1;
 
@@ -44,19 +48,22 @@ public final class SizeBenchmark extends Benchmark {
           "Keep the filled stores and their backups in this directory, or use those that it has.")
   private Optional<Path> kept = Optional.empty();
 
-  @Option(names = "--rate", description = "Events a second that callers write to old entities.")
+  @Option(names = "--rate", description = "The events/s of WRITES and SATURATED_BACKUP.")
   private int rate = 500;
+
+  @Option(names = "--low-rate", description = "The events/s of BUSY_REBUILD and BUSY_BACKUP.")
+  private int lowRate = 150;
 
   @Option(names = "--seconds", description = "Of the row writes.")
   private int seconds = 20;
 
   @Option(names = "--warmup", description = "Seconds for the callers; recoveries get a third.")
-  private int warmupSeconds = 20;
+  private int warmupSeconds = 40;
 
   @Option(
       names = "--replayed",
       description = "The oldest events that the projection handles; half of the store at most.")
-  private int replayed = 300_000;
+  private int replayed = 100_000;
 
   @Option(
       names = "--jvm",
@@ -70,27 +77,36 @@ public final class SizeBenchmark extends Benchmark {
       description = "Record each node into this directory.")
   private Optional<Path> recordings = Optional.empty();
 
+  /** Returns whether a store can have this size. */
+  public static boolean canFill(double gigabytes) {
+    return gigabytes >= 0.02 && gigabytes <= 1_000;
+  }
+
   @Override
-  protected boolean run() throws IOException {
-    checkOptions();
-    Path scratch = scratch();
-    scratch.toFile().setExecutable(true, false); // PostgreSQL's user must get to its directories
+  protected void run(Path scratch, Page page) throws RunFailed, IOException {
     Dataset data = new Dataset(gigabytes, content);
     Plan plan =
         new Plan(
             data,
             Set.copyOf(rows),
             rate,
+            lowRate,
             seconds,
             warmupSeconds,
-            replayed,
+            (int) Math.min(replayed, data.events() / 2),
             new ForkedJvm.Options(jvmFlags, scratch, recordings));
     String name = content.name().toLowerCase(Locale.ROOT) + "-" + gigabytes;
     Path stores = Files.createDirectories(kept.orElse(scratch).toAbsolutePath().resolve(name));
-    System.out.printf(
-        "%s GB: %,d events of %,d entities, and %,d snapshots and as many durable states.%n%n",
-        gigabytes, data.events(), data.entities(), data.withStates().length);
-    Report report = new Report();
+    page.note(
+        String.format(
+            Locale.ROOT,
+            "The store has %s GB: %,d events of %,d entities, and %,d snapshots and as many durable"
+                + " states.",
+            gigabytes,
+            data.events(),
+            data.entities(),
+            data.withStates().length));
+    Report report = new Report(plan);
     try {
       for (Store store : sides) {
         Side side =
@@ -99,27 +115,24 @@ public final class SizeBenchmark extends Benchmark {
                 : new PostgresSide(plan, stores.resolve("postgresql"), report);
         side.measure();
       }
-      return !report.hasFailedAsksOfTroupe();
-    } catch (RunFailed failed) {
-      System.err.println("\n" + failed.getMessage());
-      return false;
     } finally {
-      System.out.print(report);
+      report.addTo(page);
+    }
+    if (report.hasFailedAsksOfTroupe()) {
+      throw new RunFailed("asks to Troupe have failed; the tables count them");
     }
   }
 
-  private void checkOptions() {
+  @Override
+  protected void checkOptions() {
+    require(canFill(gigabytes), "--gigabytes", gigabytes, SIZE_RULE);
     require(
-        gigabytes >= 0.02 && gigabytes <= 1_000,
-        "--gigabytes",
-        gigabytes,
-        "must be from 0.02 to 1,000");
-    require(
-        !sides.contains(Store.NONE) && Set.copyOf(sides).size() == sides.size(),
+        Set.copyOf(sides).size() == sides.size(),
         "--sides",
         sides,
         "must be troupe, postgresql or both");
     requireAtLeast(4, "--rate", List.of(rate));
+    requireAtLeast(1, "--low-rate", List.of(lowRate));
     requireAtLeast(1, "--seconds", List.of(seconds));
     requireAtLeast(0, "--warmup", List.of(warmupSeconds));
     requireAtLeast(100, "--replayed", List.of(replayed));

@@ -13,7 +13,7 @@ import java.net.URI;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** One node of {@link SizeBenchmark}, on either side. It ends without a hand-over. */
+/** One node of {@link SizeBenchmark}, on either side. It ends without a leadership transfer. */
 final class SizeMain implements ForkedJvm.Program {
   private final ActorSystem<?> system;
   private final Dataset data;

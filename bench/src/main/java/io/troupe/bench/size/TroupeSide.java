@@ -1,6 +1,5 @@
 package io.troupe.bench.size;
 
-import io.troupe.bench.driver.ClosedLoop;
 import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.ProcessUse;
 import io.troupe.bench.driver.RunFailed;
@@ -13,11 +12,13 @@ import io.troupe.testkit.multijvm.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Three nodes of Troupe. The first is filled alone, as copies cost far less than writes. */
+/**
+ * Three nodes of Troupe. The first is filled alone, as snapshot transfers cost far less than
+ * writes.
+ */
 final class TroupeSide extends Side {
   private static final int NODES = ClusterSpec.NODES;
   private static final int LAST = NODES - 1;
@@ -77,20 +78,20 @@ final class TroupeSide extends Side {
         Files.readAllLines(ports).stream().map(Integer::valueOf).toList());
   }
 
-  private static void startAll(SizeNodes nodes, String founding) throws IOException {
+  private static void startAll(SizeNodes nodes, String bootstrap) throws IOException {
     for (int node = 0; node < NODES; node++) {
-      nodes.start(node, settings(nodes.spec(), node, founding));
+      nodes.start(node, settings(nodes.spec(), node, bootstrap));
     }
   }
 
-  private static String settings(ClusterSpec seeds, int node, String founding) {
+  private static String settings(ClusterSpec seeds, int node, String bootstrap) {
     return Application.settings(new Deployment(Store.TROUPE, NODES, 0), seeds, Optional.empty())
         + """
         pekko.cluster.min-nr-of-members = 1
         troupe { node-id = %s, data-dir = "%s" }
         troupe.sharding { %s, replace-lost-disk-after = off }
         """
-            .formatted(idOf(node), seeds.directoryOf(node), founding);
+            .formatted(idOf(node), seeds.directoryOf(node), bootstrap);
   }
 
   private void fill(SizeNodes nodes) throws RunFailed, IOException {
@@ -100,8 +101,6 @@ final class TroupeSide extends Side {
     nodes.ask(0, Step.WHOLE);
     long[] bytes = {0};
     time("fill", nodes, () -> bytes[0] = nodes.askForNumber(0, Step.FILL));
-    long ofState = ProcessUse.writtenByThreads(nodes.pid(0), ENGINE_THREADS);
-    long ofOthers = ProcessUse.of(nodes.pid(0)).writtenBytes() - ofState;
     time(
         "two further replicas",
         () -> {
@@ -115,14 +114,12 @@ final class TroupeSide extends Side {
         });
     // By now the first node has also flushed and compacted the end of the fill.
     double state = ProcessUse.writtenByThreads(nodes.pid(0), ENGINE_THREADS) / (double) bytes[0];
-    Files.write(filled, List.of("" + state, "" + (state + ofOthers / (double) bytes[0])));
+    Files.writeString(filled, String.valueOf(state));
   }
 
   /** The rows that leave a cold JVM or an empty cache come last. */
   private void measureOn(SizeNodes nodes) throws RunFailed, IOException {
-    List<String> written = Files.readAllLines(filled);
-    report(Line.STATE_WRITES, Double.parseDouble(written.getFirst()));
-    report(Line.NODE_WRITES, Double.parseDouble(written.getLast()));
+    report(Line.STATE_WRITES, Double.parseDouble(Files.readAllLines(filled).getFirst()));
     report(Line.DISK, gigabytesIn(nodes.spec().directoryOf(LAST).toFile()));
     measureReads(nodes);
     if (needsBackup()) {
@@ -134,23 +131,23 @@ final class TroupeSide extends Side {
     }
     measureApplication(nodes);
     if (plan.has(Row.BUSY_BACKUP)) {
-      backUpBesideCallers(nodes);
+      backUpBesideCallers(nodes, plan.lowRate());
     }
-    if (plan.has(Row.BUSY_REFILL)) {
+    if (plan.has(Row.SATURATED_BACKUP)) {
+      backUpBesideCallers(nodes, plan.rate());
+    }
+    if (plan.has(Row.BUSY_REBUILD)) {
       warmUpCallers(nodes);
       loseDisk(nodes);
-      ClosedLoop.Done asks =
-          besideCallers(
-              nodes, plan.rate(), () -> time("refill beside callers", nodes, () -> refill(nodes)));
-      reportSlowest(Line.REFILL_SLOWEST, Line.REFILL_FAILED, asks);
+      measureBesideCallers("a rebuild", nodes, plan.lowRate(), () -> rebuild(nodes));
     }
-    if (plan.has(Row.REFILL)) {
+    if (plan.has(Row.REBUILD)) {
       loseDisk(nodes);
-      report(Line.REFILL, time("refill", nodes, () -> refill(nodes)));
+      report(Line.REBUILD, time("rebuild", nodes, () -> rebuild(nodes)));
       require(
           nodes.askForNumber(LAST, Step.READ_TAGS, 1, Long.MAX_VALUE)
               == data.checksum(tag -> tag == 0),
-          "the refilled node has other events");
+          "the rebuilt node has other events");
     }
     if (plan.has(Row.COLD)) {
       measureColdRecoveries(nodes, nodes.spec().directory());
@@ -183,26 +180,12 @@ final class TroupeSide extends Side {
     }
   }
 
-  private void backUpBesideCallers(SizeNodes nodes) throws RunFailed, IOException {
+  private void backUpBesideCallers(SizeNodes nodes, int rate) throws RunFailed, IOException {
     Path target = directory.resolve("busy-backup");
     Directories.deleteAll(target);
     Files.createDirectory(target);
-    ClosedLoop.Done asks =
-        besideCallers(
-            nodes,
-            plan.rate(),
-            () ->
-                time(
-                    "backup beside callers",
-                    nodes,
-                    () -> nodes.ask(0, Step.BACK_UP, target.toUri())));
-    reportSlowest(Line.BACKUP_SLOWEST, Line.BACKUP_FAILED, asks);
+    measureBesideCallers("a backup", nodes, rate, () -> nodes.ask(0, Step.BACK_UP, target.toUri()));
     Directories.deleteAll(target);
-  }
-
-  private void reportSlowest(Line slowest, Line failed, ClosedLoop.Done asks) {
-    report(slowest, asks.latencies().getMaxValue() / 1e6);
-    report(failed, (double) asks.failures());
   }
 
   /** Returns when the last node runs again, on an empty disk. */
@@ -213,7 +196,7 @@ final class TroupeSide extends Side {
     nodes.ask(LAST, Step.STARTED);
   }
 
-  private static void refill(SizeNodes nodes) throws RunFailed, IOException {
+  private static void rebuild(SizeNodes nodes) throws RunFailed, IOException {
     nodes.ask(0, Step.REPLACE, idOf(LAST));
     nodes.askAll(Step.WHOLE);
   }
