@@ -118,7 +118,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "A send, a timer or a call in {{ $labels.job }} has been due for {{ $value | humanizeDuration }}"
+          summary: "An outbox message, a timer or a call in {{ $labels.job }} has been due for {{ $value | humanizeDuration }}"
           description: "`troupe deliveries` shows which, and why it fails."
           runbook: "docs/operate/findings.md#delivery-overdue"
 

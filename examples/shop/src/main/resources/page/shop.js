@@ -160,7 +160,7 @@ function showSystem(id, { broken, count, requests }, noun) {
   const some = (number, what) => `${number} ${what}${number === 1 ? "" : "s"}`;
   state.className = broken ? "broken" : "up";
   state.textContent = "● " + state.className;
-  toggle.textContent = broken ? "Mend" : "Break";
+  toggle.textContent = broken ? "Fix" : "Break";
   toggle.onclick = () => post(`${id}/broken`, { broken: !broken }).then(refreshSurroundings);
   summary.textContent = `${some(count, noun)} from ${some(requests, "request")}`;
 }

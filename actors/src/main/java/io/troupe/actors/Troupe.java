@@ -59,12 +59,12 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Lets this node begin the application's groups, registers and synods that have no data on any
-   * member, now and for the life of its data directory. A server begins none before, as it cannot
+   * Lets this node bootstrap the application's groups, registers and synods that have no data on any
+   * member, now and for the life of its data directory. A server bootstraps none before, as it cannot
    * tell a first start from the loss of all volumes. {@code troupe init} does the same.
    *
    * <p>Call it once, on one of the first members, because an operator has said so. An application
-   * that calls it at each start would begin empty groups after such a loss.
+   * that calls it at each start would bootstrap empty groups after such a loss.
    *
    * @return completes when the permit is durable
    * @throws TroupeConfigurationException if this node has no {@code troupe.node-id}
@@ -134,7 +134,7 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Stops a group on this node, after handing leadership over and answering all pending requests.
+   * Stops a group on this node, after transferring leadership and answering all pending requests.
    * What is on the disk stays, so the group can be started here again. Until then the others see an
    * unreachable member. To leave for good, change the members first.
    *

@@ -149,7 +149,7 @@ public final class CallPolicy {
   }
 
   /**
-   * Returns this policy with the most attempts that begin in a second, in the whole cluster. Each
+   * Returns this policy with the most attempts that begin per second, in the whole cluster. Each
    * node takes the share of the shards that it leads, so calls from few entities get only a part of
    * the rate.
    *
@@ -165,7 +165,7 @@ public final class CallPolicy {
         firstPause, longestPause, giveUpAfter, timeout, atOnce, attempts, maxAttempts);
   }
 
-  /** Returns the most attempts that begin in a second; empty if there is no limit. */
+  /** Returns the most attempts that begin per second; empty if there is no limit. */
   public OptionalDouble perSecond() {
     return perSecond > 0 ? OptionalDouble.of(perSecond) : OptionalDouble.empty();
   }

@@ -1,10 +1,10 @@
 package io.troupe.sharding;
 
 /**
- * Names a send or a timer, as {@code troupe deliveries} does.
+ * Names an outbox message or a timer, as {@code troupe deliveries} does.
  *
  * @param persistenceId of the sender, or of the entity that has the timer
- * @param number no other send or timer of the store has it
+ * @param number no other outbox message or timer of the store has it
  */
 public record DeliveryName(String persistenceId, long number) {
 
@@ -16,7 +16,7 @@ public record DeliveryName(String persistenceId, long number) {
   public DeliveryName {
     if (persistenceId.isEmpty() || number < 1) {
       throw new IllegalArgumentException(
-          "name a send or a timer as the list does: by a persistence id and a number above 0");
+          "name an outbox message or a timer as the list does: by a persistence id and a number above 0");
     }
   }
 }

@@ -21,9 +21,9 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sends, timers, calls and rows of {@link View}s that follow from an entity's events, and are
+ * The outbox messages, timers, calls and rows of {@link View}s that follow from an entity's events, and are
  * stored with them. A type that is started with durable effects also takes {@link
- * ReplicatedSharding#entityRefOnce asks with a key}, and receives sends.
+ * ReplicatedSharding#entityRefOnce asks with a key}, and receives outbox messages.
  *
  * <pre>{@code
  * sharding.init(
@@ -97,7 +97,7 @@ public final class DurableEffects<M, E, S> {
     this.rules = List.copyOf(rules);
   }
 
-  /** Returns the effects of a type that takes keys and receives sends, and has none of its own. */
+  /** Returns the effects of a type that takes keys and receives outbox messages, and has none of its own. */
   public static <M> DurableEffects<M, Void, Object> none(EntityTypeKey<M> type) {
     Objects.requireNonNull(type, "type");
     return new DurableEffects<>(
@@ -308,7 +308,7 @@ public final class DurableEffects<M, E, S> {
    * interceptors of Pekko need no such mark. In an actor that is no entity of a type with durable
    * effects, as in a unit test, this changes nothing.
    *
-   * <p>Your interceptor does not recognise a command that has a key, or that comes from a send or a
+   * <p>Your interceptor does not recognise a command that has a key, or that comes from an outbox message or a
    * timer: it is in an envelope until the command handler gets it.
    */
   public static <M> Behavior<M> around(Behavior<M> persistent) {

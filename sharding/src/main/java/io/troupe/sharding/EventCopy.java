@@ -15,9 +15,9 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 
 /**
  * Copies the events of an application from its present journal to the replicated one, with their
- * sequence numbers, timestamps and metadata. A repeated copy takes only the events that are new. So
- * the application can run during the first copy, and must stop only for the last. Its entities must
- * not write on Troupe before the last copy has ended.
+ * sequence numbers, timestamps and metadata. A repeated copy job takes only the events that are new. So
+ * the application can run during the first copy job, and must stop only for the last. Its entities must
+ * not write on Troupe before the last copy job has ended.
  *
  * <p>{@link ShardingAdmin#copyFrom} does the same work, and also copies snapshots, durable states
  * and the places of projections. This class reads the journal behind the read journal.
@@ -30,7 +30,7 @@ public final class EventCopy {
   private EventCopy() {}
 
   /**
-   * The result of a copy, an export or an import. What was at the destination before is not
+   * The result of a copy job, an export or an import. What was at the destination before is not
    * counted, except in {@code ids}.
    *
    * @param ids how many persistence ids have or had events
@@ -38,10 +38,10 @@ public final class EventCopy {
    * @param snapshots how many snapshots were copied now
    * @param states how many durable states were copied now
    * @param refused the ids that cannot be copied in full, and why
-   * @param sends how many durable sends were copied now
+   * @param sends how many outbox messages were copied now
    * @param timers how many durable timers were copied now
    * @param keys how many idempotency keys were copied now
-   * @param warnings sentences that say which sends, timers and keys were left out, and why
+   * @param warnings sentences that say which outbox messages, timers and keys were left out, and why
    */
   public record Copied(
       long ids,
@@ -58,7 +58,7 @@ public final class EventCopy {
       warnings = List.copyOf(warnings);
     }
 
-    /** Makes the result of a copy of events alone. */
+    /** Makes the result of a copy job that takes events alone. */
     public Copied(long ids, long events, SortedMap<String, String> refused) {
       this(ids, events, 0, 0, refused, 0, 0, 0, List.of());
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * A way to correct entities of one type after a bad release, for {@link ShardingAdmin#planMend} and
- * {@link ShardingAdmin#mend}. No mend removes an event. The entities must have the persistence ids
+ * {@link ShardingAdmin#mend}. No repair removes an event. The entities must have the persistence ids
  * {@code TYPE|id}. Immutable.
  */
 public final class Mend {
@@ -23,10 +23,10 @@ public final class Mend {
    * The planned change of one entity. States are shown as text, and long ones only around their
    * first difference.
    *
-   * @param version stands for the mend, and for what the entity had stored at the time of the plan
-   * @param before the state that the entity recovers without the mend, or why it cannot recover
-   * @param after the same with the mend
-   * @param notes what the mend drops, and the sends and timers that it leaves as they are
+   * @param version stands for the repair, and for what the entity had stored at the time of the plan
+   * @param before the state that the entity recovers without the repair, or why it cannot recover
+   * @param after the same with the repair
+   * @param notes what the repair drops, and the outbox messages and timers that it leaves as they are
    */
   public record Change(String id, String version, String before, String after, List<String> notes) {
     public Change {
@@ -35,10 +35,10 @@ public final class Mend {
   }
 
   /**
-   * The changes that a mend would make, in the order of the ids.
+   * The changes that a repair would make, in the order of the ids.
    *
-   * @param unchanged the ids that need no mend, each with the reason
-   * @param refused the ids that cannot have this mend, each with the reason
+   * @param unchanged the ids that need no repair, each with the reason
+   * @param refused the ids that cannot have this repair, each with the reason
    */
   public record Plan(
       List<Change> changes, Map<String, String> unchanged, Map<String, String> refused) {
@@ -55,9 +55,9 @@ public final class Mend {
   }
 
   /**
-   * The outcome of a mend, in the order of the ids.
+   * The outcome of a repair, in the order of the ids.
    *
-   * @param unchanged as in a {@link Plan}; after a repeat also the ids that were mended before
+   * @param unchanged as in a {@link Plan}; after a repeat also the ids that were repaired before
    */
   public record Result(
       List<String> mended, Map<String, String> unchanged, Map<String, String> refused) {
@@ -106,7 +106,7 @@ public final class Mend {
 
   /**
    * Gives an {@code EventSourcedBehavior} the state that it had after an event; 0 gives the empty
-   * state. Events that earlier mends have taken back stay so.
+   * state. Events that earlier repairs have taken back stay so.
    *
    * @throws IllegalArgumentException if the number is negative
    */
@@ -150,15 +150,15 @@ public final class Mend {
   }
 
   /**
-   * Returns a mend that also takes a backup from before the encryption. A node with a key file
+   * Returns a repair that also takes a backup from before the encryption. A node with a key file
    * otherwise refuses such a backup, because anybody who can write to the target could have made
    * it.
    *
-   * @throws IllegalStateException if this is no mend from a backup
+   * @throws IllegalStateException if this is no repair from a backup
    */
   public Mend trustingUnencrypted() {
     if (!(request instanceof MendRequest.FromBackup from)) {
-      throw new IllegalStateException("this mend reads no backup: begin with Mend.fromBackup");
+      throw new IllegalStateException("this repair reads no backup: start with Mend.fromBackup");
     }
     return new Mend(
         type,
@@ -173,13 +173,13 @@ public final class Mend {
   }
 
   /**
-   * Returns the same mend, with the events that an entity's earlier mends have taken back. A plan
-   * asks for these if it needs them, and the mends were made before release cf9f343ee. What the
+   * Returns the same repair, with the events that an entity's earlier repairs have taken back. A plan
+   * asks for these if it needs them, and the repairs were made before release cf9f343ee. What the
    * store knows itself stays as it is.
    *
-   * @param events one range for each mend of one entity, such as {@code 3,6-7}; or {@code none}, to
+   * @param events one range for each repair of one entity, such as {@code 3,6-7}; or {@code none}, to
    *     let all those events count again
-   * @throws IllegalArgumentException if the text has another form, or this mend goes neither to an
+   * @throws IllegalArgumentException if the text has another form, or this repair goes neither to an
    *     event nor to a backup
    */
   public Mend withTakenBack(String events) {
@@ -198,16 +198,16 @@ public final class Mend {
                   from.keepsTimers());
           default ->
               throw new IllegalArgumentException(
-                  "only a mend to an event or from a backup needs the events that were taken back:"
+                  "only a repair to an event or from a backup needs the events that were taken back:"
                       + " leave them out");
         };
     return new Mend(type, informed, isEvenIfWritten);
   }
 
   /**
-   * Returns the same mend, which lets the timers and calls of the writes that it takes back go on.
-   * Without this, a mend to an event or from a backup refuses an entity while such a timer or call
-   * waits. Other mends take no such write back.
+   * Returns the same repair, which lets the timers and calls of the writes that it takes back go on.
+   * Without this, a repair to an event or from a backup refuses an entity while such a timer or call
+   * waits. Other repairs take no such write back.
    */
   public Mend keepingTimers() {
     MendRequest keeping =
@@ -228,7 +228,7 @@ public final class Mend {
   }
 
   /**
-   * Brings back what an entity's last mend has replaced. Later events then apply to the old state,
+   * Brings back what an entity's last repair has replaced. Later events then apply to the old state,
    * and later revisions of a durable state are lost.
    */
   public static Mend undo(String type) {
@@ -236,7 +236,7 @@ public final class Mend {
   }
 
   /**
-   * Returns the same mend, which also goes on for an entity that has written since the plan. <b>The
+   * Returns the same repair, which also goes on for an entity that has written since the plan. <b>The
    * entity's state then loses writes that the plan has not shown.</b> {@link #dropSnapshots} loses
    * no write, and always goes on.
    */

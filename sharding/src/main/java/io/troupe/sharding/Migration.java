@@ -53,7 +53,7 @@ public record Migration(
 
   /** The phases. Later releases may add some. */
   public enum Phase {
-    /** The store is open, and no migration has filled it. */
+    /** The store is open, and no migration has brought its data. */
     NONE,
     /** The store is new and closed, and no migration has begun. */
     WAITING,
@@ -93,7 +93,7 @@ public record Migration(
     LEAVE_REFUSED_IDS,
     /** Cutover and rollback: go on although projections have not caught up. */
     LEAVE_PROJECTIONS,
-    /** Rollback: the sends, timers and calls that wait never take effect in the database. */
+    /** Rollback: the outbox messages, timers and calls that wait never take effect in the database. */
     LEAVE_SENDS_AND_TIMERS
   }
 

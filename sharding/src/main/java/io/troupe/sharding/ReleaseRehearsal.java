@@ -71,8 +71,8 @@ public final class ReleaseRehearsal {
    *
    * @param type the part of the ids before "|"; empty if they have none, or several types
    * @param cause as the first id shows it. It may contain stored values
-   * @param count of the entities, events, sends, timers or replies that fail
-   * @param ids up to ten of their persistence ids; for a send, that of its sender
+   * @param count of the entities, events, outbox messages, timers or replies that fail
+   * @param ids up to ten of their persistence ids; for an outbox message, that of its sender
    */
   public record Finding(Kind kind, String type, String cause, long count, List<String> ids) {
     public Finding {
@@ -117,7 +117,7 @@ public final class ReleaseRehearsal {
     public String toString() {
       StringJoiner lines = new StringJoiner("\n");
       lines.add(
-          "The release %s with backup %s of %s. Entities: %s, sends: %s, timers: %s, replies: %s"
+          "The release %s with backup %s of %s. Entities: %s, outbox messages: %s, timers: %s, replies: %s"
               .formatted(
                   passes() ? "passes" : "fails",
                   backup.id(),
@@ -174,7 +174,7 @@ public final class ReleaseRehearsal {
   }
 
   /**
-   * Adds a type that takes sends and timers, and may have views.
+   * Adds a type that takes outbox messages and timers, and may have views.
    *
    * @throws IllegalArgumentException also if the effects are of another type
    */
@@ -210,7 +210,7 @@ public final class ReleaseRehearsal {
   }
 
   /**
-   * Leaves out a type that the release has removed, or that cannot be rehearsed. Sends and timers
+   * Leaves out a type that the release has removed, or that cannot be rehearsed. Outbox messages and timers
    * that wait for its entities are still findings.
    */
   public ReleaseRehearsal withoutType(String type) {
@@ -237,7 +237,7 @@ public final class ReleaseRehearsal {
 
   /**
    * Recovers only a sample of each type or prefix. The same seed chooses the same sample from the
-   * same ids. All sends, timers and replies are still read.
+   * same ids. All outbox messages, timers and replies are still read.
    *
    * @param idsOfEachType at least 1
    */

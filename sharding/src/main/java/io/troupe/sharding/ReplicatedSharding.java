@@ -77,7 +77,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
   }
 
   /**
-   * Starts a type of entity that takes {@link #entityRefOnce asks with a key}, and has the sends
+   * Starts a type of entity that takes {@link #entityRefOnce asks with a key}, and has the outbox messages
    * and timers of its effects. Otherwise as {@link #init(Entity)}.
    *
    * @throws IllegalArgumentException if the effects are of another type, or if this type was

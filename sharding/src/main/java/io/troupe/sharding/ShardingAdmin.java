@@ -43,11 +43,11 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
  * #recover}. Thread-safe; results complete on internal threads, which must not be blocked.
  *
  * <p>A change ends with an {@link AdminResult} and never with an exception. It is done when it is
- * decided; copying shards goes on afterwards, and shows in the {@link #status}. A change waits up
+ * decided; the replicas move afterwards, and shows in the {@link #status}. A change waits up
  * to 30 seconds for this node to learn the placement.
  *
- * <p>The cluster takes one backup at a time. A node runs one restore at a time, one mend, and one
- * export, import or copy. A further call of these is refused; all other changes run side by side.
+ * <p>The cluster takes one backup at a time. A node runs one restore at a time, one repair, and one
+ * export, import or copy job. A further call of these is refused; all other changes run side by side.
  * When the ActorSystem has terminated, changes without a result are unknown, and later calls are
  * refused. {@link Progress} says how its consumers are called.
  *
@@ -63,7 +63,7 @@ public final class ShardingAdmin implements Extension {
         }
       };
 
-  /** The most sends and timers for one call of {@link #dropDeliveries}. */
+  /** The most outbox messages and timers for one call of {@link #dropDeliveries}. */
   public static final int MAX_DROPS = DeliveryDrop.MAX_NAMES;
 
   private final StoreNode store;
@@ -112,21 +112,19 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Begins a new, empty store in a cluster of servers, or of laptops with {@code
+   * Bootstraps a cluster with an empty store, on servers, or on laptops with {@code
    * troupe.sharding.bootstrap = command}. Call it once in the life of a cluster, on any node,
-   * because an operator has said so. An application that calls it at each start would begin an
-   * empty store after a loss of its volumes.
+   * because an operator has said so. An application that calls it at each start would bootstrap an empty store after a loss of its volumes.
    *
-   * <p>Refused if any node has a store, and if a founding node has other settings. Also refused if
-   * a founding node, a seed node or a contact point does not answer within 15 seconds. Of two calls
+   * <p>Refused if any node has a store, and if a bootstrap node has other settings. Also refused if
+   * a bootstrap node, a seed node or a contact point does not answer within 15 seconds. Of two calls
    * at once, one is refused.
    *
-   * <p>It also lets the founding nodes {@linkplain io.troupe.actors.Troupe#init begin the
-   * application's groups}. In a store that exists, it does that for this node, if the application
-   * has started groups here that may not begin.
+   * <p>It also lets the bootstrap nodes {@linkplain io.troupe.actors.Troupe#init bootstrap the application's groups}. In a store that exists, it does that for this node, if the application
+   * has started groups here that this node may not bootstrap.
    *
    * <p>With {@code troupe.sharding.switch.replaces}, it also opens a store that is closed and
-   * empty, so that the application begins without the data of the replaced plugins. It is refused
+   * empty, so that the application starts without the data of the replaced plugins. It is refused
    * once a {@link Migration} has begun.
    *
    * @return the first placement
@@ -142,7 +140,7 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Returns the store as this node sees it. Asks no other node, but completes only once the cluster
-   * is founded and this node knows the placement.
+   * is bootstrapped and this node knows the placement.
    */
   public CompletionStage<ShardingStatus> status() {
     return members.status();
@@ -208,10 +206,9 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Lets a node count again that has voted on an old copy of its disk before another node could
-   * tell. <b>The store goes on without the writes that the copy has made it forget.</b> Replicas
+   * Lets a node count again that has voted with a stale disk before another node could detect that. <b>The store goes on without the writes that the stale disk has made it forget.</b> Replicas
    * that were set aside stay so. Refused while a node of the store is away, and unless {@link
-   * #health} names such a copy.
+   * #health} names such a disk.
    *
    * @return the placement at the time of the decision
    */
@@ -220,10 +217,10 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Rejects an old copy or a clone of a disk, and takes back the replicas that this node has set
+   * Rejects a stale or cloned disk, and takes back the replicas that this node has set
    * aside for it. They run again from this node's next start. <b>The store goes on without the
-   * writes that were made on the copy's side.</b> Refused while a node of that side is reachable,
-   * after {@link #admitOldCopy}, and if this node knows of no copy.
+   * writes that were made on the side of that disk.</b> Refused while a node of that side is reachable,
+   * after {@link #admitOldCopy}, and if this node knows of no such disk.
    *
    * @return the placement at the time of the decision
    */
@@ -306,7 +303,7 @@ public final class ShardingAdmin implements Extension {
    * is {@linkplain #drain drained} instead.
    *
    * @param node runs with its old {@code troupe.node-id} and an empty data directory
-   * @return the groups of that node, once each has begun to fill it; {@link #status} tells when
+   * @return the groups of that node, once each has begun to rebuild it; {@link #status} tells when
    *     they have ended
    */
   public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
@@ -321,8 +318,7 @@ public final class ShardingAdmin implements Extension {
    * replicas on this node, first that of the ring group and then those of shards, and tries for up
    * to 30 seconds in each of the two steps. The first survivor in the list that holds a group
    * continues it alone. The other survivors delete their replicas once that one serves the group,
-   * and get the state from it. Groups that have a majority among the survivors stay as they are; a
-   * survivor on an old copy of its disk does not count in it. Shards without a survivor stay
+   * and get the state from it. Groups that have a majority among the survivors stay as they are; a survivor with a stale disk does not count in it. Shards without a survivor stay
    * {@linkplain Health#unavailable unavailable}.
    *
    * @param survivors all nodes that are left, the one with the newest {@linkplain
@@ -355,7 +351,7 @@ public final class ShardingAdmin implements Extension {
    * Copies the plugins that {@code troupe.sharding.switch.replaces} names into the closed store,
    * which then follows them. The old cluster may serve meanwhile. Done when the history is copied.
    * Refused if the source is empty or cannot be reached, and if the store has other data. With
-   * {@code troupe.sharding.bootstrap = command}, it begins the store in the place of {@link #init}.
+   * {@code troupe.sharding.bootstrap = command}, it bootstraps the cluster in the place of {@link #init}.
    */
   public CompletionStage<AdminResult<Migration>> startMigration(Consumer<Progress> progress) {
     return startMigration(List.of(), Set.of(), progress);
@@ -458,10 +454,9 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Writes all events, snapshots, durable states, remembered entities, durable sends, timers and
+   * Writes all events, snapshots, durable states, remembered entities, outbox messages, timers and
    * idempotency keys, as they are at one moment, into a file of JSON Lines on this node. The file
-   * exists only once it is complete. Refused if it exists already. A node runs one export, import
-   * or copy at a time.
+   * exists only once it is complete. Refused if it exists already. A node runs one export, import or copy job at a time.
    */
   public CompletionStage<AdminResult<Copied>> export(Path file, Consumer<Progress> progress) {
     Objects.requireNonNull(file, "file");
@@ -470,7 +465,7 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * {@linkplain #export(Path, Consumer) Exports} the entities of one type: the persistence ids that
-   * begin with it and {@code |}. Refused if there are none. A send that waits for a receiver
+   * begin with it and {@code |}. Refused if there are none. An outbox message that waits for a receiver
    * outside the export is left out, and its sender is listed in {@link Copied#refused}.
    */
   public CompletionStage<AdminResult<Copied>> export(
@@ -505,7 +500,7 @@ public final class ShardingAdmin implements Extension {
   /**
    * Writes tables for tools such as DuckDB into a new directory on this node: for each type, its
    * events and the present state of each entity as plain JSON Lines, all of one moment. This node
-   * must have started the types, as it recovers a copy of each entity. A value that cannot be read
+   * must have started the types, as it recovers a separate instance of each entity. A value that cannot be read
    * leaves a {@linkplain ExportedTables#gaps gap}. The directory exists only once it is complete,
    * and cannot be imported.
    */
@@ -553,11 +548,11 @@ public final class ShardingAdmin implements Extension {
    * Adds the content of an exported file on this node to the store. Refused, before anything is
    * written, if a line is wrong. Nothing is overwritten: an id that has other data in the store
    * keeps it, and is listed in {@link Copied#refused}. A repeated call adds what is missing. Send
-   * the entities of the file no messages until it is done. The sends and timers of the file are
+   * the entities of the file no messages until it is done. The outbox messages and timers of the file are
    * delivered only once all entities are written. The ids that this store has {@linkplain #erase
    * erased} are left out.
    *
-   * <p>A file with sends, timers or calls is refused, unless this admin is {@link #pausingCalls} or
+   * <p>A file with outbox messages, timers or calls is refused, unless this admin is {@link #pausingCalls} or
    * {@link #allowingCalls}.
    */
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
@@ -597,9 +592,8 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Returns, for each tag, the offset of its last event in another journal at the end of the last
-   * copy from or to that journal. A projection that had caught up here goes on from this offset
-   * there. The map is empty if there was no such copy, or if that journal has no query by tag.
+   * Returns, for each tag, the offset of its last event in another journal at the end of the last copy job from or to that journal. A projection that had caught up here goes on from this offset
+   * there. The map is empty if there was no such copy job, or if that journal has no query by tag.
    *
    * @param journal a plugin id, such as {@code jdbc-journal}
    */
@@ -608,9 +602,8 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Returns the offset of this store from which a projection by slices goes on after a copy from
-   * the tables of {@code pekko-persistence-r2dbc}. The stage fails with an {@code
-   * IllegalArgumentException} if the projection had not caught up, or if no such copy has brought
+   * Returns the offset of this store from which a projection by slices goes on after a migration or a copy job from the tables of {@code pekko-persistence-r2dbc}. The stage fails with an {@code
+   * IllegalArgumentException} if the projection had not caught up, or if neither has brought
    * events of the type.
    *
    * @param minSlice inclusive, as {@code maxSlice} is
@@ -632,8 +625,7 @@ public final class ShardingAdmin implements Extension {
    * events are counted; those that differ are listed in {@link Copied#refused}. A repeated call
    * copies what is new.
    *
-   * <p>Other plugins cannot hold durable sends, timers and idempotency keys. The copy is refused
-   * while a send or a timer waits, and {@link Copied#warnings} counts the keys.
+   * <p>Other plugins cannot hold outbox messages, timers and idempotency keys. The copy job is refused while an outbox message or a timer waits, and {@link Copied#warnings} counts the keys.
    *
    * @param journal a plugin id, such as {@code jdbc-journal}
    * @param snapshotStore a plugin id, such as {@code jdbc-snapshot-store}
@@ -650,7 +642,7 @@ public final class ShardingAdmin implements Extension {
   /**
    * {@linkplain #copyTo(Optional, Optional, Optional, Consumer) Copies} the store.
    *
-   * @param leaveSendsAndTimers whether to copy although durable sends or timers wait. They stay in
+   * @param leaveSendsAndTimers whether to copy although outbox messages or timers wait. They stay in
    *     this store, and {@link Copied#warnings} counts them
    */
   public CompletionStage<AdminResult<Copied>> copyTo(
@@ -673,7 +665,7 @@ public final class ShardingAdmin implements Extension {
   /**
    * {@linkplain #copyTo(Optional, Optional, Optional, boolean, Consumer) Copies} the store, or
    * {@linkplain CopySource#withTypes some entity types}, back into the plugins of a source. Only
-   * the timers of those types count as waiting, and the sends from or to them.
+   * the timers of those types count as waiting, and the outbox messages from or to them.
    *
    * @param plugins its ids and tags have no effect
    */
@@ -713,9 +705,9 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Shows what a mend would do to up to 10,000 entities, with the states before and after it.
+   * Shows what a repair would do to up to 10,000 entities, with the states before and after it.
    * Changes nothing, and disturbs no entity. This node computes the states with its own release of
-   * the type. Refused while this node runs another plan or mend.
+   * the type. Refused while this node runs another plan or repair.
    */
   public CompletionStage<AdminResult<Mend.Plan>> planMend(
       Mend mend, Collection<String> entityIds, Consumer<Progress> progress) {
@@ -729,11 +721,11 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Carries out a {@linkplain #planMend plan}, while all other entities run. Each entity is mended
+   * Carries out a {@linkplain #planMend plan}, while all other entities run. Each entity is repaired
    * wholly or not at all, and its shard saves what is replaced for {@link Mend#undo}. Its actor is
    * passivated, and its messages wait for up to ten seconds. An entity that would lose a write
    * since the plan is listed in {@link Mend.Result#refused}, but see {@link Mend#evenIfWritten}. A
-   * repeat, also on another node, leaves the entities alone whose last mend was this one, if they
+   * repeat, also on another node, leaves the entities alone whose last repair was this one, if they
    * recover.
    *
    * @param versions all or some of {@link Mend.Plan#versions}
@@ -752,7 +744,7 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Finds the entities of a type that cannot recover with this node's release, whether they run or
-   * not. It recovers copies of their behaviors, which run their {@code setup} but get no command
+   * not. It recovers separate instances of their behaviors, which run their {@code setup} but get no command
    * and no signal. Changes nothing. Only persistence ids {@code TYPE|id} are tried. If none is
    * stored, the behavior of a sample id must show that the type stores its entities so. Otherwise
    * the search is refused, as it is for classic actors, and while this node runs another search.
@@ -784,11 +776,11 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Deletes a send or a timer that waits, so that it is not tried again. The sends behind a dropped
+   * Deletes an outbox message or a timer that waits, so that it is not tried again. The outbox messages behind a dropped
    * one go on. Refused if the entity has none with this number, as after an earlier drop.
    *
-   * <p><b>A dropped send may still take effect</b>, once, if it is on its way or in the receiver's
-   * stash; it may then come after later sends. It may also have taken effect just before. A dropped
+   * <p><b>A dropped outbox message may still take effect</b>, once, if it is on its way or in the receiver's
+   * stash; it may then come after later outbox messages. It may also have taken effect just before. A dropped
    * timer stores nothing. If its command is on its way or stashed, the command handler may still
    * get it; the write is then refused, which stops the entity as any failed write does.
    *
@@ -803,7 +795,7 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Does the same as {@link #dropDelivery} for each of up to {@link #MAX_DROPS} sends and timers,
+   * Does the same as {@link #dropDelivery} for each of up to {@link #MAX_DROPS} outbox messages and timers,
    * such as those that {@code troupe deliveries} lists. Refused if none of them waits. If the
    * outcome is unknown, any of them may have been dropped, and a repeat does no harm.
    *
@@ -849,7 +841,7 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Returns an admin whose {@link #importFrom} {@linkplain #pauseAllCalls pauses all calls} before
-   * it writes, so that a copy for a trial makes no attempt. An import that is refused pauses
+   * it writes, so that a cluster for a trial makes no attempt. An import that is refused pauses
    * nothing. Its other methods are those of this admin.
    */
   public ShardingAdmin pausingCalls() {
@@ -858,7 +850,7 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Returns an admin whose {@link #importFrom} pauses nothing, so that the calls of the file are
-   * made, and those that its sends and timers cause. Its other methods are those of this admin.
+   * made, and those that its outbox messages and timers cause. Its other methods are those of this admin.
    */
   public ShardingAdmin allowingCalls() {
     return new ShardingAdmin(this, ImportedCalls.ALLOWED);

@@ -119,7 +119,7 @@ public final class Views {
    * ViewNotReadyException} if only entities are left whose rows cannot be made. Throws as {@link
    * #read} does.
    *
-   * @param progress gets a report about once a second while the view is being built
+   * @param progress gets a report about once per second while the view is being built
    */
   public CompletionStage<Done> whenReady(View<?> view, Consumer<Progress> progress) {
     requireNonNull(view, "view");

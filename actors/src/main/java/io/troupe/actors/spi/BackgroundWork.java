@@ -13,13 +13,13 @@ public enum BackgroundWork {
   /** The start of a few remembered entities. */
   REMEMBERED_ENTITIES,
   /**
-   * A few timers that are overdue or part of a flood, and retries of sends and timers that keep
+   * A few timers that are overdue or part of a flood, and retries of outbox messages and timers that keep
    * failing.
    */
   DELIVERIES,
   /** A page of a backup or an export, or a few entities for exported tables. */
   BACKUPS,
-  /** One id or one command of an import, or of a copy from or to other plugins. */
+  /** One id or one command of an import, or of a copy job from or to other plugins. */
   COPIES,
   /** The recovery of one entity for a search or a rehearsal, or a page that counts a backlog. */
   SEARCHES,
@@ -27,7 +27,7 @@ public enum BackgroundWork {
   PURGES,
   /** A page of receipts that expire. */
   EXPIRY,
-  /** A piece of the snapshot that fills a replica. */
+  /** A piece of the snapshot that a replica receives. */
   REPLICAS,
   /** The search for damage in one file. */
   SCANS

@@ -6,7 +6,7 @@ import java.util.function.Function;
 
 /**
  * Requests to other nodes, and their answers, that are too large for other messages. They travel in
- * chunks, as fast as the link allows without delaying beats and callers. They need {@link
+ * chunks, as fast as the link allows without delaying heartbeats and callers. They need {@link
  * Feature#BULK}. No array may be changed after it was handed over. Implemented by Troupe only.
  * Thread-safe.
  */

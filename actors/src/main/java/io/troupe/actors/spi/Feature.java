@@ -12,7 +12,7 @@ public enum Feature {
   /** The ring group keeps the key of the audit trail, and backups carry it. */
   AUDIT_KEY,
 
-  /** In a new chain of timers, sends and calls, a key follows from names, not from places. */
+  /** In a new chain of timers, outbox messages and calls, a key follows from names, not from places. */
   KEYS_BY_NAME,
 
   /** The store keeps deleted events for projections, and notes which projections use event keys. */
@@ -21,7 +21,7 @@ public enum Feature {
   /** A node looks for the marker of a scheduled backup in its own directory. */
   BACKUP_MARKERS,
 
-  /** A shard refuses what an import or a copy writes for an erased id. */
+  /** A shard refuses what an import or a copy job writes for an erased id. */
   UNLESS_ERASED,
 
   /** An export has version 7, in which each payload has a checksum. */

@@ -67,13 +67,13 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   void setWatched(boolean isWatched);
 
   /**
-   * Lets {@code user} finish before this node hands leadership over. Afterwards watchers hear who
+   * Lets {@code user} finish before this node transfers leadership. Afterwards watchers hear who
    * leads, which is still this node if the other one did not take over.
    */
   void beforeHandOver(LeaderUser user);
 
   /**
-   * Asks this node's replica, if it leads, to hand over to {@code target}. Nothing changes unless
+   * Asks this node's replica, if it leads, to transfer leadership to {@code target}. Nothing changes unless
    * that node answers and has the whole log, so call it repeatedly. An offer to this node itself
    * has it stand at once if the group is new, and changes nothing otherwise.
    */
@@ -86,7 +86,7 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   default void askForLeaderAt(NodeId node) {}
 
   /**
-   * Names the nodes that should follow this one in a hand-over without a target, as at a shutdown.
+   * Names the nodes that should follow this one in a leadership transfer without a target, as at a shutdown.
    * If none of them is a voter with nearly the whole log, any voter follows.
    *
    * @param successors is called on a thread of consensus, so it must be short and must not block

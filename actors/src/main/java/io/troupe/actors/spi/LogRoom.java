@@ -4,7 +4,7 @@ package io.troupe.actors.spi;
 public enum LogRoom {
   /** For members that are absent, too. */
   AMPLE,
-  /** Only for the replicas that this node is filling. */
+  /** Only for the replicas that this node is rebuilding. */
   LOW,
   /** Only for those, and within {@code max-log-bytes}. */
   SHORT

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /**
- * A node's knowledge of nodes that were started on old copies of their data directories, and could
+ * A node's knowledge of nodes that were started on stale disks, and could
  * not simply be treated as lost disks. Implemented by Troupe only. Thread-safe; nothing blocks.
  */
 public interface OldCopies {
@@ -16,7 +16,7 @@ public interface OldCopies {
 
   /** The kinds of {@link Problem}. */
   enum Kind {
-    /** The copy has not voted. */
+    /** The node has not voted with its stale disk. */
     OLD_COPY,
     WRITES_MAY_BE_LOST,
     REPLICAS_SET_ASIDE
@@ -27,21 +27,21 @@ public interface OldCopies {
 
   /**
    * Returns whether replicas of this node stay stopped, because they may hold acknowledged writes
-   * that an old copy has made their groups forget.
+   * that a stale disk has made their groups forget.
    */
   boolean hasSetAsideReplicas();
 
   /**
-   * Lets a node count as it is, although it has voted on an old copy. All nodes then hear each
+   * Lets a node count as it is, although it has voted with a stale disk. All nodes then hear each
    * other again. Replicas that are set aside stay so.
    *
-   * @return false, and changes nothing, if this node knows of no such copy
+   * @return false, and changes nothing, if this node knows of no such disk
    */
   boolean accept(NodeId node);
 
   /**
-   * Decides against the copies of which this node is a witness. The replicas that are set aside run
-   * again from this node's next start. If the copy returns, they are set aside again.
+   * Decides against the stale disks that this node has detected. The replicas that are set aside run
+   * again from this node's next start. If the stale disk returns, they are set aside again.
    *
    * @return why nothing was changed; or empty, once the decision is durable
    */

@@ -28,7 +28,7 @@ public interface PeerFilter {
    *
    * @param says its introduction or its refusal; empty if it has no filter
    * @param refuses whether it turns this node away
-   * @param isClone whether it is of another cluster, which runs on copies of the same disks. It is
+   * @param isClone whether it is of another cluster, which runs on clones of the same disks. It is
    *     then turned away whatever the filter says
    */
   record Visitor(

@@ -69,13 +69,13 @@ public interface ReplicaHost {
 
   /**
    * Returns whether the application has started a group, a register or a synod here, and this node
-   * may begin none until {@link #init}.
+   * may bootstrap none until {@link #init}.
    */
   boolean awaitsInit();
 
   /**
    * Returns the kind and name of a group, a register or a synod that has had no data here, and no
-   * other member with data in reach, for a while, and that this node may not begin.
+   * other member with data in reach, for a while, and that this node may not bootstrap.
    */
   Optional<String> notBegun();
 
@@ -101,7 +101,7 @@ public interface ReplicaHost {
   /** Says for whom logs may be kept. Logs that have more are shortened soon. Does not block. */
   default void setLogRoom(LogRoom room) {}
 
-  /** Returns what remains of the copies that this node gets; empty if none has lasted seconds. */
+  /** Returns what remains of the snapshot transfers that this node receives; empty if none has lasted seconds. */
   default Optional<CopyProgress> copyProgress() {
     return Optional.empty();
   }
@@ -120,7 +120,7 @@ public interface ReplicaHost {
   /** Returns which messages, commands and formats this node may use. */
   Compatibility compatibility();
 
-  /** Returns what this node knows of old copies of data directories. */
+  /** Returns what this node knows of stale disks. */
   OldCopies oldCopies();
 
   /** Returns whether {@code peer} and this node hear each other, or it is this node. */
@@ -183,22 +183,22 @@ public interface ReplicaHost {
   Map<NodeId, String> reachablePeers();
 
   /**
-   * Starts a replica that may begin a new group together with the other voters. A replica that has
+   * Starts a replica that may bootstrap a new group together with the other voters. A replica that has
    * a log goes by the members in that log.
    */
   <C, Q, R> HostedGroup<C, Q, R> start(
       ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> firstVoters);
 
   /**
-   * Starts a replica of a group that has begun with these voters. It differs from one that is
-   * {@linkplain #start started} only if it is empty: it then does not help to begin the group
+   * Starts a replica of a group that was bootstrapped with these voters. It differs from one that is
+   * {@linkplain #start started} only if it is empty: it then does not help to bootstrap the group
    * again.
    */
   <C, Q, R> HostedGroup<C, Q, R> resume(
       ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> firstVoters);
 
   /**
-   * Starts a replica of a group that exists already. It never begins a new group, and votes only
+   * Starts a replica of a group that exists already. It never bootstraps a new group, and votes only
    * once the group has made it a member.
    *
    * @param members nodes to ask for the group; they may include this one
@@ -233,7 +233,7 @@ public interface ReplicaHost {
 
   /**
    * Starts a {@linkplain #resume resumed} replica again, as if it had been {@linkplain #start
-   * started}: it may now help to begin its group. Its handle stays valid.
+   * started}: it may now help to bootstrap its group. Its handle stays valid.
    *
    * @return completes when the replica is started
    */

@@ -33,7 +33,7 @@ public record ReplicaReport(
     LACKS_STATE,
     /** It is a learner, or no member. */
     NO_VOTER,
-    /** Its node was started on an old copy of its disk, so the log counts as lost. */
+    /** Its node was started on a stale disk, so the log counts as lost. */
     OLD_COPY
   }
 

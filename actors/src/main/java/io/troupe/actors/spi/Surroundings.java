@@ -152,7 +152,7 @@ public interface Surroundings {
     StateDirectory.rebuild(directory, name, prefixes, options);
   }
 
-  /** This node has found that a node, maybe itself, runs on an old copy of its data directory. */
+  /** This node has found that a node, maybe itself, runs on a stale disk. */
   default void oldCopyFound(NodeId node) {}
 
   /** A replica of this node took an input, and is about to carry out what came of it. */

@@ -69,7 +69,7 @@ public final class OperatorCommand implements Program {
               TopCommand.class,
               JobsCommand.class),
           HelpSection.of(
-              "Begin, restart and scale",
+              "Bootstrap, restart and scale",
               InitCommand.class,
               NodesCommand.class,
               ReplicasCommand.class,

@@ -106,7 +106,7 @@ record FoundLog(Path directory, HighWater.Mark mark, SortedMap<Long, Path> files
       throw JournalDamage.of(
           directory,
           String.format(
-              "ends at entry %d, but LevelDB knows of entry %d: one of the two is an old copy, or"
+              "ends at entry %d, but LevelDB knows of entry %d: one of the two is stale, or"
                   + " belongs to another journal",
               lastNumber(), entry));
     }

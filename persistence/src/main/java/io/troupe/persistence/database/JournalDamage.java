@@ -16,7 +16,7 @@ public final class JournalDamage {
     return new JournalException.Damaged("journal file " + file + " " + what + "; " + FIX);
   }
 
-  /** Returns the same error for a database that is no journal, and is mended in another way. */
+  /** Returns the same error for a database that is no journal, and is fixed in another way. */
   public static JournalException.Damaged withoutFix(JournalException.Damaged damage) {
     String what = String.valueOf(damage.getMessage()).replace("; " + FIX, "");
     JournalException.Damaged plain =

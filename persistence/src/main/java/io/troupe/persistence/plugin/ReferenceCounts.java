@@ -37,7 +37,7 @@ public final class ReferenceCounts<S, V extends ReferenceCounts.Shared> {
     /** Closes it. This is called once. */
     void close();
 
-    /** Returns whether it has failed in a way that only opening it again can mend. */
+    /** Returns whether it has failed in a way that only opening it again can fix. */
     default boolean hasFailed() {
       return false;
     }
@@ -94,7 +94,7 @@ public final class ReferenceCounts<S, V extends ReferenceCounts.Shared> {
 
     /**
      * Returns the shared value, which can be used until {@link #release}. If it has failed, or
-     * could not be opened yet, it is opened again first, at most once a second.
+     * could not be opened yet, it is opened again first, at most once per second.
      *
      * @throws JournalException if it cannot be opened
      */

@@ -169,16 +169,15 @@ public final class JournalFiles implements AutoCloseable {
 
   /**
    * Copies a journal that this process or another one may be using. That process is not disturbed:
-   * no lock is taken, and no write waits. The copy holds every event that was acknowledged before
+   * no lock is taken, and no write waits. The backup holds every event that was acknowledged before
    * this was called, and may hold later ones. The directory gets its name when it is complete;
    * until then it is called {@code TARGET.backing-up}.
    *
-   * <p>On the same file system the tables are hard-linked, which takes neither time nor space; but
-   * such a copy does not survive a failure of that disk. The copy has an identity of its own.
+   * <p>On the same file system the tables are hard-linked, which takes neither time nor space; but such a backup does not survive a failure of that disk. The backup has an identity of its own.
    *
-   * @return how many bytes the files of the copy have
+   * @return how many bytes the files of the backup have
    * @throws DataDirectoryException if there is no journal, or the target is not empty or lies in it
-   * @throws JournalException.Damaged if the copy is incomplete
+   * @throws JournalException.Damaged if the backup is incomplete
    */
   public static long backup(Path directory, Path target, ProgressListener progress)
       throws IOException {

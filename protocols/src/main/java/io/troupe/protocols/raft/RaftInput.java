@@ -71,7 +71,7 @@ public sealed interface RaftInput {
    * The state is on disk, and may be large. From now on the log is kept for members that lack it
    * within these limits, also by a follower, and snapshots wait for their {@link CatchUpPermit}.
    *
-   * @param absentBytes the most that is kept for a member that is not being filled
+   * @param absentBytes the most that is kept for a member that is not being rebuilt
    * @param extraBytes archived bytes that do not count against {@link RaftSettings#maxLogBytes}
    */
   record LimitLog(long absentBytes, long extraBytes) implements RaftInput {}
@@ -133,7 +133,7 @@ public sealed interface RaftInput {
   }
 
   /**
-   * People say that a majority of the members is lost for good: begin another group, whose only
+   * People say that a majority of the members is lost for good: bootstrap another group, whose only
    * member is this replica, with the log that it has. The old members, if they live after all, and
    * the new group do not hear each other. Answered like {@link ChangeMembers}. Others can become
    * members when a snapshot has replaced the entries of the old group, so that they never get them.

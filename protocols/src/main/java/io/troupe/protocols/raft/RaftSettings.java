@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param electionTimeoutNanos after how long without a leader an election may start; each wait is
  *     drawn between once and twice this. At least 3 heartbeats
  * @param diskStallTimeoutNanos a leader whose oldest write is older steps down; one whose disk is
- *     behind what is committed for as long should hand over
+ *     behind what is committed for as long should transfer leadership
  * @param maxInflightFrames frames sent to one follower and not yet acknowledged
  * @param maxInflightBytes bytes of frames or of a snapshot sent to one follower and not yet
  *     acknowledged

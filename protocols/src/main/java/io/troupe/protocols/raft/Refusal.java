@@ -10,7 +10,7 @@ public sealed interface Refusal {
   /** This replica does not lead. {@code leader} is the latest leader that it knows. */
   record NotLeader(Optional<NodeId> leader) implements Refusal {}
 
-  /** Leadership is being handed over to {@code target}. */
+  /** Leadership is being transferred to {@code target}. */
   record TransferInProgress(NodeId target) implements Refusal {}
 
   /** The members change already, as {@code members} says. */

@@ -8,7 +8,7 @@ import java.util.List;
 public sealed interface Move {
   int shard();
 
-  /** Returns whether a node gets a copy of the shard that it does not have. */
+  /** Returns whether a node gets a replica of a shard that it does not have. */
   boolean copies();
 
   /**

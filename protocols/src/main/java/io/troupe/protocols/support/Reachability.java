@@ -29,7 +29,7 @@ public final class Reachability {
     return isReachable;
   }
 
-  /** The replicas were told that the other node may be lost. Its next beat takes that back. */
+  /** The replicas were told that the other node may be lost. Its next heartbeat takes that back. */
   public synchronized void doubt() {
     isReachable = false;
     doubtedBeat = support.heard();

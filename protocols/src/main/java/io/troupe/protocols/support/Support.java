@@ -3,7 +3,7 @@ package io.troupe.protocols.support;
 /**
  * The support between this node and a life of another one, as this node knows it. Each sends the
  * other a {@link Beat} every so often. Support lasts for a fixed time. What is given counts from
- * when the beat arrived that asked for it, what is received from when the own beat was sent, and a
+ * when the heartbeat arrived that asked for it, what is received from when the own heartbeat was sent, and a
  * fifth less: so clocks may differ by a tenth in speed.
  *
  * <p>Support has a number. When it has ended, it is given again under the next one, so that nobody
@@ -33,7 +33,7 @@ public final class Support {
 
   /**
    * @param durationNanos how long support lasts; the same on both nodes, several times the interval
-   *     of the beats
+   *     of the heartbeats
    * @param firstNumber larger than any number that this node gave in an earlier life
    */
   public Support(long durationNanos, long firstNumber, long nowNanos) {
@@ -45,23 +45,23 @@ public final class Support {
     this.answeredNanos = nowNanos - 2 * durationNanos;
   }
 
-  /** Returns the next beat, which is sent at once. */
+  /** Returns the next heartbeat, which is sent at once. */
   public synchronized Beat beat(long nowNanos) {
     count++;
     sentNanos[(int) (count % REMEMBERED)] = nowNanos;
     return new Beat(count, heard, givenNumber);
   }
 
-  /** Takes the other node's beat. One that is older than another which came before is ignored. */
+  /** Takes the other node's heartbeat. One that is older than another which came before is ignored. */
   public void onBeat(Beat beat, long nowNanos) {
     onBeat(beat, durationNanos, durationNanos / USUAL_BEATS, nowNanos);
   }
 
   /**
-   * Takes the beat of a node that may keep its support for less than the duration.
+   * Takes the heartbeat of a node that may keep its support for less than the duration.
    *
    * @param keptNanos the longest support that the other node keeps, also if it is restarted
-   * @param usualGapNanos the longest time between two beats that are punctual
+   * @param usualGapNanos the longest time between two heartbeats that are punctual
    */
   public synchronized void onBeat(Beat beat, long keptNanos, long usualGapNanos, long nowNanos) {
     if (beat.count() <= heard || beat.heard() > count) {
@@ -98,7 +98,7 @@ public final class Support {
     return isMutual(nowNanos - grace.nanosAt(nowNanos));
   }
 
-  /** Returns the count of the other node's latest beat; 0 if none has come. */
+  /** Returns the count of the other node's latest heartbeat; 0 if none has come. */
   synchronized long heard() {
     return heard;
   }

@@ -3,7 +3,7 @@ package io.troupe.protocols.support;
 import java.time.Duration;
 
 /**
- * The time between two {@link Beat}s, and the time for which the support for a beat lasts. The unit
+ * The time between two {@link Beat}s, and the time for which the support for a heartbeat lasts. The unit
  * is that of the wire, so that two nodes compute with the same numbers.
  */
 public record SupportTiming(int beatMillis, int leaseMillis) {
@@ -13,7 +13,7 @@ public record SupportTiming(int beatMillis, int leaseMillis) {
   public SupportTiming {
     if (beatMillis < 1 || leaseMillis < 1) {
       throw new IllegalArgumentException(
-          "invalid timing: a beat of " + beatMillis + " ms, a lease of " + leaseMillis + " ms");
+          "invalid timing: a heartbeat interval of " + beatMillis + " ms, a lease of " + leaseMillis + " ms");
     }
   }
 

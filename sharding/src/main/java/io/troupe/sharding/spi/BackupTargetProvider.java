@@ -16,7 +16,7 @@ public interface BackupTargetProvider {
   /**
    * Opens a target, and writes nothing. The caller closes it.
    *
-   * @throws IOException if the URI is wrong; the message says how to mend it
+   * @throws IOException if the URI is wrong; the message says how to fix it
    */
   BackupTarget open(URI target) throws IOException;
 

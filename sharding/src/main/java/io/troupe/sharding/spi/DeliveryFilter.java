@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Chooses sends, timers and calls for {@link StuckDeliveries}. Each must meet all conditions that
+ * Chooses outbox messages, timers and calls for {@link StuckDeliveries}. Each must meet all conditions that
  * are present. The entity that has a timer or a call counts as its sender and as its receiver.
  *
  * @param type the name of the receiver's type

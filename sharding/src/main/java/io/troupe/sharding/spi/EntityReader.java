@@ -77,7 +77,7 @@ public final class EntityReader {
   public record StoredPage(List<Stored> items, OptionalLong next) {}
 
   /**
-   * A page of sends and timers. It may have fewer than were asked for, and still not be the last.
+   * A page of outbox messages and timers. It may have fewer than were asked for, and still not be the last.
    *
    * @param next names the place at which the next page begins, with characters that are safe in a
    *     URL; empty on the last
@@ -85,17 +85,17 @@ public final class EntityReader {
   public record DeliveryPage(List<StoredDelivery> items, Optional<String> next) {}
 
   /**
-   * The mark of an entity that was mended.
+   * The mark of an entity that was repaired.
    *
-   * @param request its last mend, such as {@code to event 41}; empty if that was in another store
-   * @param sequenceNr of the mend on which its state rests; 0 if all its events count
+   * @param request its last repair, such as {@code to event 41}; empty if that was in another store
+   * @param sequenceNr of the repair on which its state is based; 0 if all its events count
    */
   public record Mended(Optional<String> request, long sequenceNr) {}
 
   /**
-   * A mend on which the state rests.
+   * A repair on which the state is based.
    *
-   * @param at the entity's last event when it was mended
+   * @param at the entity's last event when it was repaired
    * @param to the events after this one, up to {@code at}, are taken back; empty if that is not
    *     known
    */
@@ -153,7 +153,7 @@ public final class EntityReader {
     return shard.newest(id, 0).thenApply(reply -> reply.getDone().getNewest());
   }
 
-  /** Returns the entity's mark; empty if it was never mended. */
+  /** Returns the entity's mark; empty if it was never repaired. */
   public CompletionStage<Optional<Mended>> mended() {
     return shard
         .read(
@@ -169,7 +169,7 @@ public final class EntityReader {
                         it.getMendedAt())));
   }
 
-  /** Returns the mends on which the entity's state rests, the oldest first. */
+  /** Returns the repairs on which the entity's state is based, the oldest first. */
   public CompletionStage<List<MendInForce>> mends() {
     return EntityHistory.mendsOf(shard, id)
         .thenApply(all ->
@@ -212,7 +212,7 @@ public final class EntityReader {
   }
 
   /**
-   * Returns up to {@code limit} of the entity's sends and timers that wait: first the sends, by
+   * Returns up to {@code limit} of the entity's outbox messages and timers that wait: first the outbox messages, by
    * receiver and in their order, and then the timers.
    *
    * @param from a {@link DeliveryPage#next}; empty for the first page

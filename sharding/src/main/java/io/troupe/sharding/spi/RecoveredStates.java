@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers copies of entities with the application's present code, which neither starts nor
+ * Recovers separate instances of entities with the application's present code, which neither starts nor
  * disturbs the entities. Results come within ten seconds, on internal threads. Thread-safe.
  */
 public final class RecoveredStates {
@@ -51,7 +51,7 @@ public final class RecoveredStates {
     return recover(persistenceId, it -> it.before(event));
   }
 
-  /** Returns the state that an event has made, also if a mend has taken that event back. */
+  /** Returns the state that an event has made, also if a repair has taken that event back. */
   public CompletionStage<State> after(String persistenceId, long event) {
     return recover(persistenceId, it -> it.after(event));
   }

@@ -50,7 +50,7 @@ public interface StoreListener {
   /** A durable call is given up, so that its effect is unknown. */
   default void callGivenUp(String kind) {}
 
-  /** This node has become the leader of a shard, after a failure or a hand-over. */
+  /** This node has become the leader of a shard, after a failure or a leadership transfer. */
   default void elected() {}
 
   /** The journal has written and synced a batch. */

@@ -20,7 +20,7 @@ public final class StorePresence {
 
   private StorePresence() {}
 
-  /** Returns whether a configuration names founding nodes, or makes the store a default plugin. */
+  /** Returns whether a configuration names bootstrap nodes, or makes the store a default plugin. */
   public static boolean isConfigured(Config config) {
     return !ConfigLists.values(config, FOUNDERS).isEmpty()
         || Stream.of("pekko.persistence.journal.plugin", "pekko.persistence.state.plugin")

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param entities in memory on this node, for each type that was started here
  * @param heldMessages that wait on this node for their shard's leader, for the same types
  * @param backupAge of the cluster's last good backup; empty if there was none
- * @param deliveries the sends and timers of the shards that this node leads
+ * @param deliveries the outbox messages and timers of the shards that this node leads
  */
 public record StoreReading(
     Optional<Placement> placement,

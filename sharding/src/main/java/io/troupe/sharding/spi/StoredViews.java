@@ -308,7 +308,7 @@ public final class StoredViews {
   }
 
   /**
-   * Does the same as {@link #entities(String, int, Optional)} for the entities that were mended.
+   * Does the same as {@link #entities(String, int, Optional)} for the entities that were repaired.
    */
   public CompletionStage<EntityPage> mended(String type, int limit, Optional<String> after) {
     return reads.entities(type, "", /* onlyMended= */ true, limit, after);

@@ -1,4 +1,4 @@
-/** Tests the sends and timers of an entity without a store, and without waiting. */
+/** Tests the outbox messages and timers of an entity without a store, and without waiting. */
 @NullMarked
 package io.troupe.sharding.testkit;
 

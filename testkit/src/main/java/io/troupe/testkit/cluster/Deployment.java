@@ -29,7 +29,7 @@ public final class Deployment implements AutoCloseable {
     this.cluster = cluster;
   }
 
-  /** Starts the founding nodes with a release, and returns when all are ready. */
+  /** Starts the bootstrap nodes with a release, and returns when all are ready. */
   public static Deployment start(TestCluster.Builder nodes, ApplicationRelease release) {
     Deployment deployment = new Deployment(nodes.build());
     try {

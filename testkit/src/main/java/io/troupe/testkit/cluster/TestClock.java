@@ -61,7 +61,7 @@ final class TestClock extends Clock {
     Optional<?> restless = passInStore(end, running);
     if (restless.isPresent()) {
       throw new TrialFailure(
-          "the store does not come to rest at %s: %s".formatted(instant(), restless.get()));
+          "the store does not become idle at %s: %s".formatted(instant(), restless.get()));
     }
   }
 

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * A cluster in the JVM of a test. Each node is an ActorSystem, with a free port on the loopback
  * interface and a data directory of its own.
  *
- * <p>The founding nodes are called {@code node-1}, {@code node-2} and so on. They are the seed
- * nodes of the Pekko Cluster, and with {@code troupe-sharding} they found a store of three shards.
+ * <p>The bootstrap nodes are called {@code node-1}, {@code node-2} and so on. They are the seed
+ * nodes of the Pekko Cluster, and with {@code troupe-sharding} they bootstrap a store of three shards.
  * A node's name is its {@code troupe.node-id}.
  *
  * <p>A node takes each setting from the first of these sources that has it:
@@ -75,7 +75,7 @@ public final class TestCluster implements AutoCloseable {
       this.directory = directory;
     }
 
-    /** Sets the number of founding nodes, 1 or more. The default is 3. */
+    /** Sets the number of bootstrap nodes, 1 or more. The default is 3. */
     public Builder size(int size) {
       if (size < 1) {
         throw new IllegalArgumentException("a cluster of " + size + " nodes: use 1 or more");
@@ -122,7 +122,7 @@ public final class TestCluster implements AutoCloseable {
 
     /**
      * Gives all nodes one clock, which stands at an instant until {@link TestCluster#timePasses}
-     * moves it. Durable timers, the pauses of failed sends and timers, keys and the timestamps of
+     * moves it. Durable timers, the backoffs of failed outbox messages and timers, keys and the timestamps of
      * events follow that clock, and the application gets it from {@link Troupe#clock}. Leases,
      * elections, backups, timeouts and Pekko's own timers stay in real time.
      *
@@ -140,7 +140,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster with all founding nodes running. They may not have met yet; Troupe holds
+     * Returns the cluster with all bootstrap nodes running. They may not have met yet; Troupe holds
      * requests until they have. If one node fails to start, the others are ended.
      */
     public TestCluster start() {
@@ -175,7 +175,7 @@ public final class TestCluster implements AutoCloseable {
     return new Builder(directory);
   }
 
-  /** Returns the names of all nodes, running or not: the founding nodes, then the added ones. */
+  /** Returns the names of all nodes, running or not: the bootstrap nodes, then the added ones. */
   public synchronized List<String> nodes() {
     return List.copyOf(ports.keySet());
   }
@@ -277,7 +277,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Ends a node by its coordinated shutdown, in which it hands over and leaves the Pekko Cluster.
+   * Ends a node by its coordinated shutdown, in which it transfers leadership and leaves the Pekko Cluster.
    * Returns when it has ended.
    */
   public void stop(String node) {
@@ -290,7 +290,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Ends a node without its coordinated shutdown, so that it hands nothing over. Returns when it
+   * Ends a node without its coordinated shutdown, so that it transfers no leadership. Returns when it
    * has ended. Unlike a killed process, its actors get {@code PostStop} and its files are closed.
    */
   public void kill(String node) {
@@ -349,17 +349,17 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Moves the clock forward. It stops at the present time, at each time at which a send or a timer
-   * is due, and at the end. At each stop it waits until the store is at rest: views are built, all
+   * Moves the clock forward. It stops at the present time, at each time at which an outbox message or a timer
+   * is due, and at the end. At each stop it waits until the store is idle: views are built, all
    * that is due is delivered, keys have expired, and projections have handled all events. It does
    * not wait for plain messages and futures of the application, nor for a paused projection.
    *
-   * <p>A failed send or timer is tried again when its pause has passed on this clock. One that an
+   * <p>A failed outbox message or timer is tried again when its pause has passed on this clock. One that an
    * entity keeps stashed for a second of real time lets the clock go on. While no node runs, the
    * clock just moves. Start and end no node during this call.
    *
    * @param time rounded up to milliseconds; zero only waits for the store
-   * @throws TrialFailure naming what does not come to rest: a send or a timer that fails 20 times
+   * @throws TrialFailure naming what does not become idle: an outbox message or a timer that fails 20 times
    *     in this call, a timer that fires more than 1,000 times at one instant, a projection or a
    *     view that keeps failing, or any work that lasts {@link Waiting#PATIENCE} at one stop. The
    *     clock stays at that stop

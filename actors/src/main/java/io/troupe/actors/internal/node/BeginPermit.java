@@ -75,8 +75,7 @@ final class BeginPermit {
     if (refusal == null) {
       LOG.warn(
           "{} has no data on this node, and waits for its other members. If it had data, start"
-              + " them with their volumes. To begin it empty, with all else that waits on this"
-              + " node, run `troupe init` at this node",
+              + " them with their volumes. To bootstrap it empty, with everything else that waits on this node, run `troupe init` at this node",
           member);
     }
     long now = nanoTime.getAsLong();

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /** The keys that the latest release has and this one lacks, each with what takes its place. */
 final class RemovedKeys {
   private static final String BY_COMMAND =
-      "A server begins a store or a group only on a command, such as `troupe init`. To have a"
+      "A server bootstraps a cluster or a group only on a command, such as `troupe init`. To have a"
           + " laptop wait too, set troupe.sharding.bootstrap = command";
 
   private static final List<Map.Entry<String, String>> REPLACEMENTS =

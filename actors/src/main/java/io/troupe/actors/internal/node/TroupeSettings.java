@@ -119,7 +119,7 @@ record TroupeSettings(
     troupe.require(
         timing.leaseMillis() >= leastMillis,
         "gateway.lease",
-        "a lease must last four beats; use %d ms or more, or lower troupe.gateway.beat-interval"
+        "a lease must last four heartbeats; use %d ms or more, or lower troupe.gateway.beat-interval"
             .formatted(leastMillis));
     return timing;
   }

@@ -193,7 +193,7 @@ final class Handshake {
       refusal = Optional.of("");
       if (isFirstReport(hello.address())) {
         LOG.error(
-            "node {} at {} is turned away: it and this node run on copies of the same disks. Stop"
+            "node {} at {} is turned away: it and this node run on clones of the same disks. Stop"
                 + " one of the two clusters",
             hello.node(),
             hello.address());

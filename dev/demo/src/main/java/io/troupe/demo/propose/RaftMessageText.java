@@ -35,7 +35,7 @@ final class RaftMessageText {
           MessageText.of(
               request,
               "stand now",
-              "I hand over: stand for election at once",
+              "I transfer leadership: stand for election at once",
               Tone.PLAIN,
               Weight.NEWS);
       case RaftMessage.PreVoteReply reply -> onPreVoteReply(reply);

@@ -103,7 +103,7 @@ class PekkoClusterTest {
     assertThat(pekko("node-1").isTerminated()).isFalse();
     untilAsserted(() ->
         assertThat(problems("node-1"))
-            .anyMatch(line -> line.contains("[node-2, node-3] refuse connections"))
+            .anyMatch(line -> line.contains("node-2 and node-3 are down"))
             .anyMatch(line -> line.contains("`troupe recover`")));
 
     start("node-2");

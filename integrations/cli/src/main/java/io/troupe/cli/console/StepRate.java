@@ -44,7 +44,7 @@ final class StepRate {
 
   private static String rate(double inSecond) {
     return inSecond >= 1
-        ? String.format(Locale.ROOT, "%,.0f a second", inSecond)
+        ? String.format(Locale.ROOT, "%,.0f per second", inSecond)
         : String.format(Locale.ROOT, "one in %s", time(1 / inSecond));
   }
 

@@ -65,7 +65,7 @@ public final class BackupCommand {
       out.table(
           new Table(
               "Backups in " + target,
-              List.of("id", "kind", "time", "cluster founded", "shards", "records", "bytes"),
+              List.of("id", "kind", "time", "bootstrapped at", "shards", "records", "bytes"),
               backups.stream().map(BackupCommand::row).toList()));
       unreadable.forEach(out::warning);
     } catch (IOException e) {

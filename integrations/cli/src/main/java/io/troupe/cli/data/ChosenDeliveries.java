@@ -87,7 +87,7 @@ final class ChosenDeliveries {
   private static String groupOf(JsonNode delivery) {
     String owner = typeOf(delivery.path("persistenceId").asText());
     return Json.text(delivery.path("receiver"))
-        .map(receiver -> "sends from %s to %s".formatted(owner, typeOf(receiver)))
+        .map(receiver -> "outbox messages from %s to %s".formatted(owner, typeOf(receiver)))
         .or(() -> Json.text(delivery.path("call")).map(kind -> kind + " calls of " + owner))
         .orElse("timers of " + owner);
   }

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
       "Copy data from or into other persistence plugins, such as a database's.",
       "",
       "With --from the plugins are read, and without it they are written. They must be configured"
-          + " on the node that is asked. A copy that broke off goes on when this is repeated."
+          + " on the node that is asked. An interrupted copy job goes on when the command is repeated."
     })
 public final class CopyCommand implements Callable<Integer> {
   /** The value of a bare {@code --from}. An empty value is a mistake, as of an unset variable. */
@@ -93,7 +93,7 @@ public final class CopyCommand implements Callable<Integer> {
 
   @Option(
       names = "--leave-sends-and-timers",
-      description = "Copy although durable sends or timers wait, which other plugins cannot hold.")
+      description = "Copy although outbox messages or timers wait, which other plugins cannot hold.")
   private boolean leaveSendsAndTimers;
 
   @Option(
@@ -139,7 +139,7 @@ public final class CopyCommand implements Callable<Integer> {
   }
 
   private void copyTo(Printer out) throws CommandFailure {
-    refuse(ONLY_WITH_FROM, "%s is for a copy into Troupe: name the source with --from");
+    refuse(ONLY_WITH_FROM, "%s is for copying into Troupe: name the source with --from");
     Map<String, Object> body = plugins(journal);
     if (body.isEmpty()) {
       throw CommandFailure.usage(
@@ -154,7 +154,7 @@ public final class CopyCommand implements Callable<Integer> {
   }
 
   private void copyFrom(String source, Printer out) throws CommandFailure {
-    refuse(NOT_WITH_FROM, "%s is for a copy out of Troupe: give either that or --from");
+    refuse(NOT_WITH_FROM, "%s is for copying out of Troupe: give either that or --from");
     if (source.isEmpty() || (source.equals(NO_JOURNAL) && stateStore == null)) {
       throw CommandFailure.usage("name a journal after --from, or only a --state-store");
     } else if (hasNoTags && !tags.isEmpty()) {
@@ -210,7 +210,7 @@ public final class CopyCommand implements Callable<Integer> {
       }
     }
     if (types.isEmpty()) {
-      refuse(List.of("--split-tag"), "%s is for a copy of some types: name them with --type");
+      refuse(List.of("--split-tag"), "%s is for copying some types: name them with --type");
     } else {
       body.put("types", types);
       body.put("splitTags", splitTags);

@@ -22,9 +22,9 @@ import picocli.CommandLine.Spec;
     subcommands = {DropDeliveryCommand.class, DropStuckCommand.class},
     mixinStandardHelpOptions = true,
     description = {
-      "List or drop the sends, timers and calls that fail or are overdue.",
+      "List or drop the outbox messages, timers and calls that fail or are overdue.",
       "",
-      "The list has those of all entities, the oldest first. Of the sends from one entity to"
+      "The list has those of all entities, the oldest first. Of the outbox messages from one entity to"
           + " another it has only the first, which holds up the others. Paused calls are listed"
           + " too. Exits with 1 if a shard does not answer."
     })
@@ -80,11 +80,11 @@ public final class DeliveriesCommand implements Callable<Integer> {
 
   private String textOfNone(boolean isWholeList) {
     if (isAll) {
-      return "no send, timer or call " + (isWholeList ? "waits" : "fits these options");
+      return "no outbox message, timer or call " + (isWholeList ? "waits" : "fits these options");
     }
     return isWholeList
-        ? "no send or timer fails or is overdue"
-        : "no send or timer that fails or is overdue fits these options";
+        ? "no outbox message or timer fails or is overdue"
+        : "no outbox message or timer that fails or is overdue fits these options";
   }
 
   private void print(JsonNode stuck, Printer out) {
@@ -93,8 +93,8 @@ public final class DeliveriesCommand implements Callable<Integer> {
         "%s: %d shown%s"
             .formatted(
                 isAll
-                    ? "sends, timers and calls that wait"
-                    : "sends and timers that fail or are overdue",
+                    ? "outbox messages, timers and calls that wait"
+                    : "outbox messages and timers that fail or are overdue",
                 deliveries.size(),
                 stuck.path("more").asBoolean() ? "; there may be more" : ""));
     for (JsonNode delivery : deliveries) {

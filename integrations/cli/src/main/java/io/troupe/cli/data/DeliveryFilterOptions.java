@@ -16,19 +16,19 @@ final class DeliveryFilterOptions {
   @Option(
       names = "--type",
       paramLabel = "TYPE",
-      description = "Only sends to entities of this type, and their timers and calls.")
+      description = "Only outbox messages to entities of this type, and those entities' timers and calls.")
   private @Nullable String type;
 
   @Option(
       names = "--receiver",
       paramLabel = "TYPE|ID",
-      description = "Only sends to this entity, and its timers and calls.")
+      description = "Only outbox messages to this entity, and its timers and calls.")
   private @Nullable String receiver;
 
   @Option(
       names = "--sender",
       paramLabel = "TYPE|ID",
-      description = "Only sends from this entity, and its timers and calls.")
+      description = "Only outbox messages from this entity, and its timers and calls.")
   private @Nullable String sender;
 
   @Option(

@@ -19,10 +19,9 @@ import picocli.CommandLine.Spec;
     name = "drop",
     mixinStandardHelpOptions = true,
     description = {
-      "Delete a send or a timer that waits, so that it is not tried again.",
+      "Delete an outbox message or a timer that waits, so that it is not tried again.",
       "",
-      "A send that is already on its way, or in the receiver's stash, may still take effect. The"
-          + " sends behind it go on. Exits with 1 if the entity has none with this number."
+      "An outbox message that is already on its way, or in the receiver's stash, may still take effect. The outbox messages behind it go on. Exits with 1 if the entity has none with this number."
     })
 public final class DropDeliveryCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -55,12 +54,12 @@ public final class DropDeliveryCommand implements Callable<Integer> {
             "type", Arguments.decoded(type),
             "id", Arguments.decoded(id),
             "number", number);
-    String which = "send or timer %s of %s '%s'".formatted(number, type, id);
+    String which = "outbox message or timer %s of %s '%s'".formatted(number, type, id);
     confirmation.require("The %s is deleted for good, with its command.".formatted(which));
     ConnectionOptions.of(spec).client().send(Request.post("/deliveries/drop", body));
     try (Printer out = new Printer(spec)) {
       out.done("dropped the " + which);
-      out.line("A send that is already on its way, or in a stash, may still take effect.");
+      out.line("An outbox message that is already on its way, or in a stash, may still take effect.");
     }
     return ExitCode.OK;
   }

@@ -16,10 +16,10 @@ import picocli.CommandLine.Spec;
     name = "drop-stuck",
     mixinStandardHelpOptions = true,
     description = {
-      "Delete the sends, timers and calls that `troupe deliveries` lists with the same filters.",
+      "Delete the outbox messages, timers and calls that `troupe deliveries` lists with the same filters.",
       "",
       "Needs a filter. Counts them by type first, and then drops exactly those that it has counted,"
-          + " at most 100,000. The sends behind a dropped send go on, and may get stuck in turn."
+          + " at most 100,000. The messages behind a dropped outbox message go on, and may get stuck in turn."
           + " Exits with 1, and drops nothing, if none fits or a shard does not answer."
     })
 public final class DropStuckCommand implements Callable<Integer> {
@@ -34,7 +34,7 @@ public final class DropStuckCommand implements Callable<Integer> {
           "say which to drop, with --type, --receiver, --sender, --kind, --call or --cause");
     }
     ChosenDeliveries chosen =
-        ChosenDeliveries.stuck(ConnectionOptions.of(spec).client(), filter, "send or timer");
+        ChosenDeliveries.stuck(ConnectionOptions.of(spec).client(), filter, "outbox message or timer");
     confirmation.require(
         "These are deleted for good, with their commands: %s.%s"
             .formatted(
@@ -45,7 +45,7 @@ public final class DropStuckCommand implements Callable<Integer> {
                     : ""));
     try (Printer out = new Printer(spec)) {
       chosen.change("/deliveries/drop-many", "dropped", "dropped", out);
-      out.line("A send that is already on its way, or in a stash, may still take effect.");
+      out.line("An outbox message that is already on its way, or in a stash, may still take effect.");
     }
     return ExitCode.OK;
   }

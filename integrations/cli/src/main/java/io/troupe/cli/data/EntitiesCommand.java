@@ -72,17 +72,16 @@ public final class EntitiesCommand implements Callable<Integer> {
   @Option(
       names = "--try-all",
       description =
-          "With TYPE and --failing: try to recover a copy of each entity, also of those that"
-              + " sleep.")
+          "With TYPE and --failing: try a recovery of each entity, also of those that are not running.")
   private boolean triesAll;
 
-  @Option(names = "--mended", description = "List those that were mended, with their last mend.")
+  @Option(names = "--mended", description = "List those that were repaired, with their last repair.")
   private boolean isMended;
 
   @Option(
       names = "--write-ids",
       paramLabel = "FILE",
-      description = "With TYPE and --failing: write the ids to a new file, for a mend.")
+      description = "With TYPE and --failing: write the ids to a new file, for `troupe mend`.")
   private @Nullable Path idFile;
 
   /** Gives {@code --failing} and {@code --prefix} the empty TYPE, which stands for all types. */

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
     name = "entity",
     mixinStandardHelpOptions = true,
     description = {
-      "Show where an entity lives, and its events, newest snapshot, state, sends and timers.",
+      "Show where an entity lives, and its events, newest snapshot, state, outbox messages and timers.",
       "",
       "It does not start the entity. Exits with 1 if nothing is stored. Write -- before a TYPE and"
           + " an ID if one begins with a dash."
@@ -66,7 +66,7 @@ public final class EntityCommand implements Callable<Integer> {
       paramLabel = "COUNT",
       defaultValue = "50",
       description =
-          "Show at most so many events, and so many sends and timers. Default:"
+          "Show at most so many events, and so many outbox messages and timers. Default:"
               + " ${DEFAULT-VALUE}.")
   private int limit;
 

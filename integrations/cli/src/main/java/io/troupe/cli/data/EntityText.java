@@ -20,7 +20,7 @@ final class EntityText {
                 next.isEmpty() ? "" : ", moving to " + String.join(", ", next),
                 Json.text(entity.path("leader")).orElse("no known node")));
     if (entity.hasNonNull("mend")) {
-      out.line("mended: " + mark(entity.path("mend")));
+      out.line("repaired: " + mark(entity.path("mend")));
     }
     long last = entity.path("lastSequenceNr").asLong();
     JsonNode events = entity.path("events");
@@ -47,7 +47,7 @@ final class EntityText {
     if (!deliveries.isEmpty()) {
       boolean hasMore = entity.path("moreDeliveries").asBoolean();
       out.line(
-          "sends and timers that wait: %d shown%s"
+          "outbox messages and timers that wait: %d shown%s"
               .formatted(deliveries.size(), hasMore ? "; more with a higher --limit" : ""));
       deliveries.forEach(delivery -> printDelivery(delivery, "", out));
     }
@@ -57,7 +57,7 @@ final class EntityText {
   static String mark(JsonNode mend) {
     long sequenceNr = mend.path("sequenceNr").asLong();
     return Json.text(mend.path("request")).orElse("in another store")
-        + (sequenceNr > 0 ? "; its state rests on the mend at event " + sequenceNr : "");
+        + (sequenceNr > 0 ? "; its state is based on the repair at event " + sequenceNr : "");
   }
 
   /**
@@ -93,7 +93,7 @@ final class EntityText {
     }
     return delivery.hasNonNull("timer")
         ? "timer '" + timer + "'"
-        : "send to " + delivery.path("receiver").asText();
+        : "outbox message to " + delivery.path("receiver").asText();
   }
 
   private static String stored(JsonNode item) {

@@ -77,7 +77,7 @@ record FailingList(JsonNode json) {
     if (written < json.path("total").asInt() || json.path("full").asBoolean()) {
       throw new CommandFailure(
           ExitCode.NO,
-          "more entities fail than %s has: mend these, and list again".formatted(file));
+          "more entities fail than %s has: repair these, and list again".formatted(file));
     }
   }
 }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Add the data of an export to the running cluster.",
       "",
-      "A file with sends, timers or calls needs --pause-calls or --allow-calls. Entities that this"
+      "A file with outbox messages, timers or calls needs --pause-calls or --allow-calls. Entities that this"
           + " cluster has erased are left out."
     })
 public final class ImportCommand extends JobCommand {
@@ -32,7 +32,7 @@ public final class ImportCommand extends JobCommand {
 
   @Option(
       names = "--allow-calls",
-      description = "Make the calls of the file, and those that its sends and timers cause.")
+      description = "Make the calls of the file, and those that its outbox messages and timers cause.")
   private boolean allowsCalls;
 
   @Override

@@ -113,7 +113,7 @@ final class MendBatches {
   void end(boolean isPlan) throws CommandFailure {
     String counts =
         "%s, %d unchanged, %d refused"
-            .formatted(isPlan ? planned() + " to mend" : mended + " mended", unchanged, refused);
+            .formatted(isPlan ? planned() + " to repair" : mended + " repaired", unchanged, refused);
     if (refused > 0) {
       throw new CommandFailure(ExitCode.NO, counts);
     }
@@ -133,7 +133,7 @@ final class MendBatches {
           ? e
           : new CommandFailure(
               ExitCode.UNKNOWN,
-              "at least %d entities are mended; repeat the command for the others: %s"
+              "at least %d entities are repaired; repeat the command for the others: %s"
                   .formatted(mended, e.getMessage()));
     }
     out.endProgress();

@@ -98,7 +98,7 @@ public final class MendCommand implements Callable<Integer> {
       names = "--taken-back",
       paramLabel = "EVENTS",
       description =
-          "If the plan asks: the events that earlier mends have taken back, such as 3,6-7, or"
+          "If the plan asks: the events that earlier repairs have taken back, such as 3,6-7, or"
               + " none.")
   private @Nullable String takenBack;
 
@@ -107,13 +107,13 @@ public final class MendCommand implements Callable<Integer> {
       description = "Let the timers and calls of the writes that are taken back go on.")
   private boolean keepsTimers;
 
-  @Option(names = "--undo", description = "Bring back what the last mend has replaced.")
+  @Option(names = "--undo", description = "Bring back what the last repair has replaced.")
   private boolean isUndo;
 
   @Option(
       names = "--even-if-written",
       description =
-          "Also mend an entity that has written since the plan, and so loses those writes.")
+          "Also repair an entity that has written since the plan, and so loses those writes.")
   private boolean isEvenIfWritten;
 
   @Option(names = "--plan", description = "Show the plan, and change nothing.")

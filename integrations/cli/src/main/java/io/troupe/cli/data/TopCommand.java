@@ -76,7 +76,7 @@ public final class TopCommand implements Callable<Integer> {
 
   private void print(JsonNode top, Printer out) {
     out.line(
-        "%s messages a second reached entities, over %s s"
+        "%s messages per second reached entities, over %s s"
             .formatted(decimal(top.path("perSecond").asDouble()), seconds));
     if (!top.path("shards").isEmpty()) {
       out.table(table(top, "entities", List.of("node", "shard", "type", "id")));

@@ -145,7 +145,7 @@ public final class GroupCommand {
   @Command(
       name = "remove",
       mixinStandardHelpOptions = true,
-      description = "Remove members. Their copies of the group's data are useless afterwards.")
+      description = "Remove members. Their replicas of the group are useless afterwards.")
   int remove(
       @Parameters(paramLabel = "NAME", description = "The group.") String name,
       @Option(

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Let a drained node take its share of the shards again.",
       "",
-      "If it runs, wait until no shard moves any more. That also follows a new node as it fills."
+      "If it runs, wait until no shard moves any more. That also follows a new node as it catches up."
     })
 public final class AdmitCommand implements Callable<Integer> {
   /** Shards move a few at a time, and the next moves are planned after a pause. */
@@ -40,7 +40,7 @@ public final class AdmitCommand implements Callable<Integer> {
   @Option(
       names = "--old-copy",
       description =
-          "Instead, let a node count that has voted on an old copy of its disk, if `troupe status`"
+          "Instead, let a node that has voted with a stale disk count again, if `troupe status`"
               + " asks for that. Gives up writes, and asks first.")
   private boolean isOldCopy;
 
@@ -54,8 +54,7 @@ public final class AdmitCommand implements Callable<Integer> {
     try (Printer out = new Printer(spec)) {
       if (isOldCopy) {
         confirmation.require(
-            "The store goes on without the acknowledged writes that the old copy has made it"
-                + " forget. They stay only in the replicas that `troupe status` names as set"
+            "The store goes on without the acknowledged writes that the stale disk has made it forget. They stay only in the replicas that `troupe status` names as set"
                 + " aside.");
         client.send(Request.post("/nodes/" + Request.encoded(node) + "/admit-old-copy"));
         out.done(node + " counts again. Now follow `troupe status`");

@@ -65,7 +65,7 @@ public final class DoctorCommand implements Callable<Integer> {
         .path("accepted")
         .forEach(it -> out.line("accepted: " + headOf(it, it.path("severity").asText())));
     if (diagnosis.path("ok").asBoolean()) {
-      out.line("nothing to mend on " + String.join(", ", Json.texts(diagnosis.path("nodes"))));
+      out.line("no findings on " + String.join(", ", Json.texts(diagnosis.path("nodes"))));
     }
   }
 

@@ -17,15 +17,15 @@ import picocli.CommandLine.Spec;
     name = "init",
     mixinStandardHelpOptions = true,
     description = {
-      "Begin a new, empty store, and the application's own groups.",
+      "Bootstrap a cluster with an empty store, and the application's own groups.",
       "",
       "Servers wait for this, as do laptops with troupe.sharding.bootstrap = command. Start all"
-          + " founding nodes, and run it once, at any node. It is refused if a node has a store.",
+          + " bootstrap nodes, and run it once, at any node. It is refused if a node has a store.",
       "",
       "For groups, registers and synods without a store, after a restore, or on nodes that have"
           + " joined later, run it at one of their first members.",
       "",
-      "Do not run it in each deployment: it would begin an empty store when the volumes are not"
+      "Do not run it in each deployment: it would bootstrap an empty store when the volumes are not"
           + " mounted. After a loss of all disks, use `troupe backup restore SOURCE` in its place.",
       "",
       "With troupe.sharding.switch.replaces, it opens the store without the database's data. To"
@@ -42,8 +42,8 @@ public class InitCommand implements Callable<Integer> {
       boolean hasBegunStore = !client.send(Request.post("/init")).isEmpty();
       out.done(
           hasBegunStore
-              ? "the store has begun. Now follow `troupe status`"
-              : "the groups of this node may begin. Now follow `troupe group status`");
+              ? "the cluster is bootstrapped. Now follow `troupe status`"
+              : "this node may bootstrap its groups. Now follow `troupe group status`");
     }
     return ExitCode.OK;
   }

@@ -17,10 +17,10 @@ import picocli.CommandLine.Spec;
     name = "reject-copy",
     mixinStandardHelpOptions = true,
     description = {
-      "Take back the replicas that a node has set aside for a copy of a disk.",
+      "Take back the replicas that a node has set aside because of a stale or cloned disk.",
       "",
-      "Stop the nodes that have gone on from the copy, and name the node with `--at`. Gives up the"
-          + " writes of the copy's side, and asks first. Then restart the node."
+      "Stop the nodes that have gone on from the stale disk, and name the node with `--at`. Gives up the"
+          + " writes that those nodes have made, and asks first. Then restart the node."
     })
 public final class RejectCopyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -30,10 +30,9 @@ public final class RejectCopyCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     try (Printer out = new Printer(spec)) {
       confirmation.require(
-          "The store goes on without the writes that were made on the copy's side. Do not go on if"
-              + " you have admitted that copy.");
+          "The store goes on without the writes that were made on the side of the stale or cloned disk. Do not go on if you have admitted that disk.");
       ConnectionOptions.of(spec).client().send(Request.post("/reject-copy"));
-      out.done("the copy is rejected. Now restart this node, and follow `troupe status`");
+      out.done("the stale disk is rejected. Now restart this node, and follow `troupe status`");
     }
     return ExitCode.OK;
   }

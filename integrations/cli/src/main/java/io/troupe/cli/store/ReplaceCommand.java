@@ -23,9 +23,9 @@ import picocli.CommandLine.Spec;
     name = "replace",
     mixinStandardHelpOptions = true,
     description = {
-      "Fill a node again that has lost its disk.",
+      "Rebuild a node that has lost its disk.",
       "",
-      "The store fills a single lost disk by itself. The node must run, with its old troupe.node-id"
+      "The store rebuilds a single lost disk by itself. The node must run, with its old troupe.node-id"
           + " and an empty data directory. Stop no other node until this is done.",
       "",
       "A replacement loses no write, but needs a majority of each shard. If most disks are lost,"
@@ -53,7 +53,7 @@ public final class ReplaceCommand implements Callable<Integer> {
     StatusView status = client.status();
     Optional<StatusView.Node> row = status.node(node);
     if (row.isEmpty() || row.get().isDrained()) {
-      throw new CommandFailure(ExitCode.NO, node + " was drained before it was filled");
+      throw new CommandFailure(ExitCode.NO, node + " was drained before it was rebuilt");
     } else if (!row.get().isReachable()) {
       return Optional.of(node + " is away: check whether it runs, and the network");
     }

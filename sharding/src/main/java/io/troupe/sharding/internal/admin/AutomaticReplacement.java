@@ -176,13 +176,13 @@ final class AutomaticReplacement {
 
   /** Groups that have not taken the node in are asked again after the delay. */
   private CompletionStage<Done> replace(NodeId node, Set<GroupId> groups) {
-    LOG.warn("Node {} has lost its disk, and is filled from the other nodes", node);
+    LOG.warn("Node {} has lost its disk, and is being rebuilt from the other nodes", node);
     return REQUESTER
         .run(() -> jobs.replace(node, groups::contains))
         .thenApply(result -> {
           sinceNanos = steps.nowNanos();
           if (!(result instanceof AdminResult.Done)) {
-            LOG.warn("Not all groups have begun to fill node {}: {}", node, result);
+            LOG.warn("Not all groups have begun to rebuild node {}: {}", node, result);
           }
           return Done.getInstance();
         });
@@ -191,7 +191,7 @@ final class AutomaticReplacement {
   private static Finding leftAlone(NodeId node, String why) {
     return FindingCode.DISK_NOT_REPLACED.of(
         List.of(node),
-        "node " + node + " has lost its disk, and is not filled automatically, because " + why,
+        "node " + node + " has lost its disk, and is not rebuilt automatically, because " + why,
         "check that the right volume is mounted, and then run `troupe nodes replace "
             + node
             + "`; stop no other node");

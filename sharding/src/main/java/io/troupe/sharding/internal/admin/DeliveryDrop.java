@@ -41,8 +41,8 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
             isDropped
                 ? new AdminResult.Done<>(Done.getInstance())
                 : new AdminResult.Refused<>(
-                    ("this entity has no send or timer with the number %d. It may have been"
-                            + " delivered, cancelled or dropped. A send belongs to its sender;"
+                    ("this entity has no outbox message or timer with the number %d. It may have been"
+                            + " delivered, cancelled or dropped. An outbox message belongs to its sender;"
                             + " `troupe entity TYPE ID` lists those that wait")
                         .formatted(number)));
   }
@@ -67,7 +67,7 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
     if (names.isEmpty() || names.size() > MAX_NAMES) {
       throw new Refusal(
           "name from 1 to %d %s, and not %d"
-              .formatted(MAX_NAMES, isDrop() ? "sends and timers" : "calls", names.size()));
+              .formatted(MAX_NAMES, isDrop() ? "outbox messages and timers" : "calls", names.size()));
     }
     return names.stream().map(it -> commandFor(it.persistenceId(), it.number())).toList();
   }
@@ -107,7 +107,7 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
 
   private String whyNone() {
     if (isDrop()) {
-      return "none of these sends and timers waits. They may have been delivered, cancelled or"
+      return "none of these outbox messages and timers waits. They may have been delivered, cancelled or"
           + " dropped; `troupe deliveries` lists those that are stuck";
     }
     return "no such call waits for an outcome"
@@ -145,7 +145,7 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
       return true;
     }
     LOG.info(
-        "an operator has dropped the send or timer {} of an entity of type {}",
+        "an operator has dropped the outbox message or timer {} of an entity of type {}",
         drop.getNumber(),
         Printable.of(EntityTypes.of(drop.getPersistenceId())));
     return true;

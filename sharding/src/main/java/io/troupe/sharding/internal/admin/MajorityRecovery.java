@@ -85,7 +85,7 @@ record MajorityRecovery(
               .formatted(store.run().self(), survivors));
     } else if (!away.isEmpty()) {
       return Optional.of(
-          ("the survivors %s are away: start them, or mend the network. Leave out only a node"
+          ("the survivors %s are away: start them, or fix the network. Leave out only a node"
                   + " that does not run")
               .formatted(away));
     } else if (!unnamed.isEmpty()) {

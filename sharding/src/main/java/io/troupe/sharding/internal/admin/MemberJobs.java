@@ -58,11 +58,11 @@ public final class MemberJobs {
     if (store.ring().placement().isPresent()
         && store.shards().restoreGate().problems().isEmpty()
         && host.awaitsInit()) {
-      return run(Order.of("init", "begin empty groups"), _ -> permitGroups());
+      return run(Order.of("init", "bootstrap empty groups"), _ -> permitGroups());
     }
     return runner.run(
         JobKind.MEMBERS,
-        Order.of("init", "begin an empty store"),
+        Order.of("init", "bootstrap an empty store"),
         progress -> {},
         job -> runner.beginStore(job, /* isForRestore= */ false),
         (_, _) -> permitGroups());
@@ -88,13 +88,13 @@ public final class MemberJobs {
 
   public CompletionStage<AdminResult<Placement>> admitOldCopy(NodeId node) {
     return run(
-        Order.of("admit-old-copy", "admit the old copy of node " + node).on(node.value()),
+        Order.of("admit-old-copy", "admit the stale disk of node " + node).on(node.value()),
         shards -> CompletableFuture.completedStage(acceptOldCopy(node)));
   }
 
   public CompletionStage<AdminResult<Placement>> rejectCopy() {
     return run(
-        Order.of("reject-copy", "reject a copy, and take replicas back")
+        Order.of("reject-copy", "reject a stale disk, and take replicas back")
             .on(store.run().self().value()),
         shards ->
             host.oldCopies()
@@ -111,13 +111,13 @@ public final class MemberJobs {
     List<NodeId> away = placement.nodes().stream().filter(isReachable.negate()).toList();
     if (!away.isEmpty()) {
       return new AdminResult.Refused<>(
-          "the nodes %s are away, and may hold writes that the old copy lacks: start or drain them"
+          "the nodes %s are away, and may hold writes that the stale disk lacks: start or drain them"
               .formatted(away));
     }
     return host.oldCopies().accept(node)
         ? new AdminResult.Done<>(placement)
         : new AdminResult.Refused<>(
-            "node %s knows of no old copy on which node %s has voted: follow `troupe status`"
+            "node %s knows of no stale disk with which node %s has voted: follow `troupe status`"
                 .formatted(store.run().self(), node));
   }
 

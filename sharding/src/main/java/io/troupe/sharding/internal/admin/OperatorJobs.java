@@ -138,7 +138,7 @@ public final class OperatorJobs {
       String type, String entityId, long number) {
     return runner.run(
         JobKind.DROP,
-        Order.of("drop", "drop the send or timer")
+        Order.of("drop", "drop the outbox message or timer")
             .on(type)
             .entity(type, entityId)
             .with("number", number),
@@ -151,7 +151,7 @@ public final class OperatorJobs {
   }
 
   public CompletionStage<AdminResult<List<DeliveryName>>> dropDeliveries(List<DeliveryName> names) {
-    return change(Order.of("drop", "drop the sends and timers"), DropDelivery.Action.DROP, names);
+    return change(Order.of("drop", "drop the outbox messages and timers"), DropDelivery.Action.DROP, names);
   }
 
   public CompletionStage<AdminResult<List<DeliveryName>>> retryCalls(List<DeliveryName> names) {
@@ -243,7 +243,7 @@ public final class OperatorJobs {
       String type, MendRequest request, List<String> entityIds, Consumer<Progress> progress) {
     return runner.run(
         JobKind.MEND,
-        order("plan-mend", "plan the mend", type, request, entityIds),
+        order("plan-mend", "plan the repair", type, request, entityIds),
         progress,
         (job, shards) -> {
           requireOpen();
@@ -259,7 +259,7 @@ public final class OperatorJobs {
       Map<String, String> versions,
       boolean evenIfWritten,
       Consumer<Progress> progress) {
-    Order asked = order("mend", "mend the entities", type, request, versions.keySet());
+    Order asked = order("mend", "repair the entities", type, request, versions.keySet());
     Order order = request.keepsTimers() ? asked.with("keepTimers", true) : asked;
     return runner.run(
         JobKind.MEND,

@@ -170,8 +170,7 @@ public final class MigrationJobs {
         logs.forEach(log -> checked.putMarks(log.pluginId(), DatabaseMark.getDefaultInstance()));
         if (!new Copies(system).indexOf(database.plugins(), database.tables()).hasAnyId()) {
           throw new Refusal(
-              "the database has no event and no state: check its settings, or run `troupe init` to"
-                  + " begin without data");
+              "the database has no event and no state: check its settings, or run `troupe init` to bootstrap the cluster without data");
         }
         database.requireOwnTags();
       }
@@ -294,7 +293,7 @@ public final class MigrationJobs {
   public CompletionStage<AdminResult<Placement>> init() {
     return runner.runBlocking(
         JobKind.MEMBERS,
-        Order.of("init", "begin an empty store"),
+        Order.of("init", "bootstrap an empty store"),
         progress -> {},
         job -> beginStoreIfAwaited(job, () -> true),
         (job, shards) -> {
@@ -445,7 +444,7 @@ public final class MigrationJobs {
     return new Refusal(
         switch (phase) {
           case NONE, UNRECOGNIZED ->
-              "this store has begun without a migration, or from a backup" + anew;
+              "this cluster was bootstrapped without a migration, or from a backup" + anew;
           case WAITING -> "no migration has begun: run `troupe migrate start`";
           case COPYING -> "the migration still copies: `troupe migrate start` shows its progress";
           case FOLLOWING -> "the migration waits for its cutover: see `troupe migrate status`";

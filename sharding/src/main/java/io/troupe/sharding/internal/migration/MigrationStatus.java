@@ -175,7 +175,7 @@ public final class MigrationStatus {
     return switch (record.getPhase()) {
       case NONE, COMPLETE, UNRECOGNIZED ->
           "nothing: the store is open, and leaves the database alone";
-      case WAITING -> "run `troupe migrate start`, or `troupe init` to begin without data";
+      case WAITING -> "run `troupe migrate start`, or `troupe init` to bootstrap the cluster without data";
       case COPYING -> {
         if (record.getStatementsCount() > 0) {
           yield "have the tables' owner run the statements, and run `troupe migrate start`";
@@ -183,7 +183,7 @@ public final class MigrationStatus {
         yield record.getRequest().getIsRefused()
             ? "run `troupe migrate start` again, which was refused: "
                 + record.getRequest().getFailure()
-            : "wait for the copy: `troupe migrate start` shows its progress";
+            : "wait until the migration has copied the data: `troupe migrate start` shows its progress";
       }
       case FOLLOWING -> {
         if (hasRefused) {
@@ -234,7 +234,7 @@ public final class MigrationStatus {
               (isCutOver ? "the database is behind the store" : "the store is behind the database")
                   + (record.getProblem().isEmpty()
                       ? " by more than a minute"
-                      : ", as the copy fails"),
+                      : ", as the migration cannot copy"),
               "`troupe migrate status` shows the lag and the cause"));
     }
     return problems;

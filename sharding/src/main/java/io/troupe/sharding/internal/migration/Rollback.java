@@ -98,7 +98,7 @@ record Rollback(
         .anyMatch(reply ->
             reply.getDeliveries().getDeliveriesCount() > 0 || reply.getCalls().getWaiting() > 0)) {
       throw new Refusal(
-          "sends, timers or calls wait, which a database cannot hold: `troupe deliveries --all`"
+          "outbox messages, timers or calls wait, which a database cannot hold: `troupe deliveries --all`"
               + " lists them. Let them take effect, or leave them behind with"
               + " --leave-sends-and-timers");
     }

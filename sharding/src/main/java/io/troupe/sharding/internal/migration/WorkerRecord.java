@@ -91,7 +91,7 @@ final class WorkerRecord {
         .known()
         .filter(now -> now.getRequest().getIsOpen() && !isAsked(now))
         .isPresent()) {
-      throw new Refusal("the copy has given way to another step");
+      throw new Refusal("the migration has stopped copying for another step");
     }
   }
 

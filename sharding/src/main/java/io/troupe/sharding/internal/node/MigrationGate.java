@@ -159,7 +159,7 @@ public final class MigrationGate {
           FindingCode.STORE_CLOSED.of(
               "the store is closed, as it lacks the data of the plugins in"
                   + " troupe.sharding.switch.replaces",
-              "run `troupe migrate start`, or `troupe init` to begin without data");
+              "run `troupe migrate start`, or `troupe init` to bootstrap the cluster without data");
       case ROLLED_BACK ->
           FindingCode.STORE_CLOSED.of(
               "the store is closed for good, as its migration is rolled back",

@@ -26,7 +26,7 @@ final class OverdueReceivers {
           "`troupe deliveries --call %s` shows which, and why".formatted(kind));
     }
     return FindingCode.DELIVERY_OVERDUE.of(
-        "a send or a timer has been due for over %d s".formatted(limit.toSeconds()),
+        "an outbox message or a timer has been due for over %d s".formatted(limit.toSeconds()),
         "`troupe deliveries` shows which, and why. Its receiver is "
             + receiverOf(delivery, shards));
   }
@@ -40,9 +40,9 @@ final class OverdueReceivers {
       return receiver + ", and has stashed it";
     }
     return receiver
-        + ", and has stashed it. Later sends of the same sender wait behind it. If the receiver"
+        + ", and has stashed it. Later outbox messages of the same sender wait behind it. If the receiver"
         + " waits for one of them, this pair cannot go on: give the receiver that command in"
-        + " another way, or drop the send";
+        + " another way, or drop the outbox message";
   }
 
   private static String entity(String persistenceId, Shards shards) {

@@ -82,8 +82,7 @@ public final class RestoreGate {
       case EMPTY, UNRECOGNIZED ->
           List.of(
               FindingCode.RESTORE_AWAITED.of(
-                  "this node serves nothing until a backup is restored, because a restore has begun"
-                      + " its store",
+                  "this node serves nothing until a backup is restored, because a restore has bootstrapped its cluster",
                   "run `troupe backup restore SOURCE`"));
     };
   }

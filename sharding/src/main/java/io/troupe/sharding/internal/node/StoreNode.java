@@ -252,8 +252,7 @@ public final class StoreNode implements Extension {
   private List<String> waitsFor() {
     String more =
         migrationGate.isEnabled() && bootstrap.awaitsCommand()
-            ? ". To keep the data of the plugins in troupe.sharding.switch.replaces, begin the"
-                + " store with `troupe migrate start`"
+            ? ". To keep the data of the plugins in troupe.sharding.switch.replaces, bootstrap the cluster with `troupe migrate start`"
             : "";
     return bootstrap.waitsFor().stream().map(reason -> reason + more).toList();
   }
@@ -275,7 +274,7 @@ public final class StoreNode implements Extension {
     Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
     health
         .problems()
-        .add("the sends and timers", () -> shards.overdue(run.currentMillis(), overdueAfter));
+        .add("the outbox messages and timers", () -> shards.overdue(run.currentMillis(), overdueAfter));
     health
         .problems()
         .add(
@@ -290,7 +289,7 @@ public final class StoreNode implements Extension {
                 List.of(self.node()),
                 "the %s serves nothing: it has no data on node %s, nor on a member that leads it"
                     .formatted(member, self.node()),
-                "if it had data, start its members with their volumes. To begin it empty, as after"
+                "if it had data, start its members with their volumes. To bootstrap it empty, as after"
                     + " a restore, run `troupe init` at that node"))
         .toList();
   }
@@ -356,7 +355,7 @@ public final class StoreNode implements Extension {
     }
     SecondStore.refuse(host);
     RingClient client = new RingClient(system, joined, health.notes());
-    health.problems().add("the founder", client::problems);
+    health.problems().add("the bootstrap node", client::problems);
     health.watch(client.replica().group());
     ring.follow(
         client,

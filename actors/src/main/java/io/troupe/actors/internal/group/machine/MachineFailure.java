@@ -19,7 +19,7 @@ final class MachineFailure extends RuntimeException {
   }
 
   private MachineFailure(MachineReply.CopyNeeded needed) {
-    super("the state machine needs a copy");
+    super("the state machine needs a snapshot transfer");
     this.toReplica = needed;
   }
 

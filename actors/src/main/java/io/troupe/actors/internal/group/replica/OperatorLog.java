@@ -37,7 +37,7 @@ final class OperatorLog {
     if (nowNanos - notBegunNanos >= BEGIN_NANOS && !missing.isEmpty()) {
       notBegunNanos = nowNanos;
       warn(
-          "group {} has not begun: all of its first members must run at the same time once, and"
+          "group {} is not bootstrapped yet: all of its first members must run at the same time once, and"
               + " {} have not agreed yet",
           group,
           missing);
@@ -65,7 +65,7 @@ final class OperatorLog {
 
   void lacksState() {
     warn(
-        "node {} group {}: the state on disk is lost; the leader is asked for a copy", self, group);
+        "node {} group {}: the state on disk is lost; the leader is asked for a snapshot", self, group);
   }
 
   void lostLog() {
@@ -82,7 +82,7 @@ final class OperatorLog {
 
   void otherGroup(NodeId node) {
     LOG.error(
-        "group {}: node {} has another group of this name, which was begun separately, with other"
+        "group {}: node {} has another group of this name, which was bootstrapped separately, with other"
             + " voters in the configuration. The two ignore each other. Decide which one is"
             + " right, and give the other nodes new data directories",
         group,
@@ -93,7 +93,7 @@ final class OperatorLog {
     LOG.error(
         "group {}: node {} came back without entries that its disk had acknowledged. It gets them"
             + " again; but had another node failed now, they might be lost. Either that disk"
-            + " loses data, or an old copy was put in its place: use an empty data directory"
+            + " loses data, or a stale disk was put in its place: use an empty data directory"
             + " instead",
         group,
         node);

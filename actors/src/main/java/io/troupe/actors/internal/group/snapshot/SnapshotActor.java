@@ -336,7 +336,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       command.machine().restore(freezeState == null ? state : reporting(state, file.length()));
       if (freezeState != null) {
         LOG.info(
-            "group {}: the state is replaced by the leader's copy of {}, at index {}",
+            "group {}: the state is replaced by the leader's snapshot of {}, at index {}",
             setup.group(),
             DiskSpace.inMib(file.length()),
             position.index());

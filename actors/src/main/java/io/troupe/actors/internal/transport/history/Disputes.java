@@ -33,9 +33,8 @@ record Disputes(List<Dispute> all) {
               copy(),
               "acknowledged writes may be lost: node "
                   + copy()
-                  + " has voted on an old copy of its data directory before a node could tell. The"
-                  + " nodes that can tell do not follow it",
-              "read \"An old copy of a disk\" in docs/operate/recovery.md, and then run `troupe"
+                  + " has voted with a stale disk before another node could detect that. The nodes that have detected it do not follow that node",
+              "read \"A stale disk\" in docs/operate/recovery.md, and then run `troupe"
                   + " nodes admit "
                   + copy()
                   + " --old-copy`")
@@ -44,8 +43,7 @@ record Disputes(List<Dispute> all) {
               copy(),
               "node "
                   + copy()
-                  + " runs on an old copy of its data directory, and is ignored until it has stored"
-                  + " that",
+                  + " runs on a stale disk, and is ignored until it has recorded that its disk is stale",
               "wait, and if this lasts, check its disk");
     }
   }

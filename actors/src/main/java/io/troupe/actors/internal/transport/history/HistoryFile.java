@@ -72,7 +72,7 @@ final class HistoryFile {
     } catch (IOException failed) {
       if (!isFailing) {
         LOG.warn(
-            "{} cannot be written, so an old copy of a disk may go unnoticed: {}",
+            "{} cannot be written, so a stale disk may go unnoticed: {}",
             file,
             failed.toString());
       }

@@ -153,9 +153,8 @@ public final class StaleDiskDetector implements OldCopies {
       isUncounted = true; // so that the same copy is noticed if it is put back again
       isUrgent = true;
       LOG.error(
-          "node {} was started on an old copy of its data directory: a peer remembers votes or"
-              + " writes that the copy lacks. Nothing is deleted, but its replicas count in no"
-              + " majority. Follow `troupe status`; see \"An old copy of a disk\" in"
+          "node {} was started on a stale disk: a peer remembers votes or writes that its data directory lacks. Nothing is deleted, but its replicas count in no"
+              + " majority. Follow `troupe status`; see \"A stale disk\" in"
               + " docs/operate/recovery.md",
           setup.self());
     }
@@ -273,7 +272,7 @@ public final class StaleDiskDetector implements OldCopies {
               setup.self(),
               "node %s has set %d replicas aside, which may hold acknowledged writes that their groups have lost"
                   .formatted(setup.self(), setAside.size()),
-              "keep its data directory, and see \"An old copy of a disk\" in"
+              "keep its data directory, and see \"A stale disk\" in"
                   + " docs/operate/recovery.md"));
     }
     return lines;
@@ -316,16 +315,16 @@ public final class StaleDiskDetector implements OldCopies {
     List<NodeId> running = disputes.onSideOfCopy().stream().filter(isReachable).toList();
     if (!running.isEmpty()) {
       return Optional.of(
-          "the nodes " + running + " have gone on from the copy, and still run: stop them first");
+          "the nodes " + running + " have gone on from the stale disk, and still run: stop them first");
     } else if (setAside.isEmpty() && disputes.onSideOfCopy().isEmpty()) {
       return Optional.of(
           "node "
               + setup.self()
-              + " has set no replicas aside, and is no witness of a copy: ask a node that `troupe"
+              + " has set no replicas aside, and has detected no stale disk: ask a node that `troupe"
               + " status` names");
     } else if (isCopyAdmitted) {
       return Optional.of(
-          "a copy was admitted after node "
+          "a stale disk was admitted after node "
               + setup.self()
               + " had set its replicas aside: keep its data directory, and replace its disk");
     }

@@ -44,17 +44,17 @@ public enum Metric {
   ENTITIES("entities", Kind.GAUGE, "Entities in memory", "type"),
   ENTITIES_FAILING(
       "entities.failing", Kind.GAUGE, "Entities led here whose last recovery has failed", "type"),
-  SENDS("sends.waiting", Kind.GAUGE, "Durable sends that wait in the shards that are led here"),
+  SENDS("sends.waiting", Kind.GAUGE, "Outbox messages that wait in the shards that are led here"),
   TIMERS(
       "timers.waiting", Kind.GAUGE, "Durable timers, due or not, in the shards that are led here"),
   FAILING(
       "deliveries.failing",
       Kind.GAUGE,
-      "Sends, timers and calls led here whose last attempt has failed, or that are stashed"),
+      "Outbox messages, timers and calls led here whose last attempt has failed, or that are stashed"),
   OLDEST_DUE(
       "deliveries.oldest.due.seconds",
       Kind.GAUGE,
-      "Time that the oldest send, timer or call led here has been due, or 0"),
+      "Time that the oldest outbox message, timer or call led here has been due, or 0"),
   CALLS("calls.waiting", Kind.GAUGE, "Durable calls in the shards that are led here", "kind"),
   CALLS_FAILING(
       "calls.failing", Kind.GAUGE, "Calls led here whose last attempt has failed", "kind"),
@@ -112,7 +112,7 @@ public enum Metric {
   ELECTIONS(
       "elections",
       Kind.COUNTER,
-      "Times that this node became a shard's leader, also by a hand-over"),
+      "Times that this node became a shard's leader, also by a leadership transfer"),
   LAG(
       "replica.lag.entries",
       Kind.GAUGE,

@@ -53,7 +53,7 @@ public final class CopyRoutes {
     router.post("/troupe/copy-from", this::copyFrom);
     // Collects more ids than one request holds, up to 128 MiB of memory. Takes `{ids[], idList?}`,
     // and answers `{idList, ids}`: a name and a count. Send the name with each further part, and
-    // with the copy. A node keeps only its newest list, until a copy uses it.
+    // with the copy job. A node keeps only its newest list, until a copy job uses it.
     router.post("/troupe/copy-from/ids", this::addIds);
   }
 

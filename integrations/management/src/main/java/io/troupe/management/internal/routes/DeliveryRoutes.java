@@ -52,13 +52,13 @@ public final class DeliveryRoutes {
   public void addTo(Router router) {
     // Takes `?limit=50&from=F`, and the filters `type`, `receiver`, `sender`, `kind`, `call` and
     // `cause`.
-    // Answers `{deliveries[], more, next, silentShards[]}`: the stuck [sends and
+    // Answers `{deliveries[], more, next, silentShards[]}`: the stuck [outbox messages and
     // timers](#sends-and-timers) of the whole store.
     router.get("/troupe/deliveries", Access.DATA, call -> list(call, false));
     // As `GET /troupe/deliveries`, also for those that are young or not yet due.
     router.get("/troupe/deliveries/all", Access.DATA, call -> list(call, true));
-    // Takes `{type, id, number}`. Answers `{persistenceId, number}`, once the send or timer is
-    // dropped; 409 if it does not wait.
+    // Takes `{type, id, number}`. Answers `{persistenceId, number}`, once the outbox message or
+    // timer is dropped; 409 if it does not wait.
     router.post("/troupe/deliveries/drop", this::drop);
     // Takes `{deliveries[]}`, up to 250 of `{persistenceId, number}`. Answers
     // `{dropped[]}`, with the `{persistenceId, number}` of those that were waiting; 409 if none

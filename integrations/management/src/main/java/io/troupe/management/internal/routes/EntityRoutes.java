@@ -86,14 +86,14 @@ public final class EntityRoutes {
     // Takes `?type=T&id=I`. Answers `{sequenceNr, type, text, truncated, problem}`: the [present
     // state](#the-present-state) of a running entity.
     router.get("/troupe/entity/present", Access.DATA, this::present);
-    // Takes `?type=T&id=I&from=F&limit=100`. Answers `{deliveries[], next}`: the entity's [sends
-    // and timers](#sends-and-timers).
+    // Takes `?type=T&id=I&from=F&limit=100`. Answers `{deliveries[], next}`: the entity's [outbox
+    // messages and timers](#sends-and-timers).
     router.get("/troupe/entity/deliveries", Access.DATA, this::deliveries);
     // Takes `?type=T&id=I&event=N`. Answers `{sequenceNr, state, before}`: the [recovered
     // states](#recovered-states) after and before an event, or without `event` the present state.
     router.get("/troupe/entity/recovered", Access.DATA, this::recovered);
-    // Takes `?type=T&id=I`. Answers `{mends[{at, to}]}`: each has taken back the events after `to`,
-    // up to `at`. `to` is `null` if that is not known.
+    // Takes `?type=T&id=I`. Answers `{mends[{at, to}]}`: each repair has taken back the events
+    // after `to`, up to `at`. `to` is `null` if that is not known.
     router.get("/troupe/entity/mends", Access.DATA, this::mends);
   }
 

@@ -42,7 +42,8 @@ public final class GroupRoutes {
     // `&even=yes` allows an even number. With `&from=a,b`, 409 unless the leader has these members;
     // `?from=a,b` alone only checks that. The store's own groups take no `?voters`.
     router.put("/troupe/groups/{name}/members", call -> change(call.segment("name"), call));
-    // Takes `?to=NODE`. Answers 202: the leader, which must be the node asked, tries to hand over.
+    // Takes `?to=NODE`. Answers 202: the leader, which must be the node asked, tries to transfer
+    // leadership.
     router.put("/troupe/groups/{name}/leader", call -> transfer(call.segment("name"), call));
   }
 

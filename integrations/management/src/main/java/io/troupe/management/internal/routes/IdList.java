@@ -43,7 +43,7 @@ final class IdList {
       throw new Problem(
               413,
               "Too many ids",
-              "This node keeps about %d such ids for a copy. For more, use CopySource.withIds in Java."
+              "This node keeps about %d such ids for a copy job. For more, use CopySource.withIds in Java."
                   .formatted(most))
           .raised();
     }
@@ -65,7 +65,7 @@ final class IdList {
               409,
               "No such list",
               "This node has no such list of ids: send the ids again. A node keeps only the newest"
-                  + " list, until a copy uses it.")
+                  + " list, until a copy job uses it.")
           .raised();
     }
   }

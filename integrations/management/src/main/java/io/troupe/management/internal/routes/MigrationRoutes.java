@@ -83,7 +83,7 @@ public final class MigrationRoutes {
                     503,
                     "Not known",
                     "This node has not read the state of the migration yet: see `troupe"
-                        + " status`. If the nodes wait for a command to begin their store, run"
+                        + " status`. If the nodes wait for a command to bootstrap their cluster, run"
                         + " `troupe migrate start`.")
                 .toStage());
   }

@@ -50,7 +50,7 @@ record MigrationView(
         now.progress().orElse(null),
         now.lag().map(Duration::toMillis).orElse(null),
         now.problem()
-            .map(why -> showsData ? why : "the copy fails; the role read shows why")
+            .map(why -> showsData ? why : "the migration cannot copy; the role read shows why")
             .orElse(null),
         now.verification()
             .map(it ->

@@ -59,8 +59,9 @@ public final class NodeRoutes {
     router.get("/troupe/can-stop", Access.RESERVATION, call -> canStop(store.admin().self()));
     // As `/troupe/can-stop`, for the node that is named.
     router.get("/troupe/nodes/{node}/can-stop", Access.RESERVATION, call -> canStop(node(call)));
-    // Begins a new, empty store on nodes that wait for a command, and lets this node begin the
-    // application's groups. Answers a status, or `{}` if it has begun no store.
+    // Bootstraps a cluster with an empty store on nodes that wait for a command, and lets this node
+    // bootstrap the application's groups. Answers a status, or `{}` if it has bootstrapped no
+    // store.
     router.post("/troupe/init", call -> init());
     // Answers a status, once the drain is decided. The node is empty when its `holds` is 0 and it
     // has left `ringVoters`.
@@ -71,18 +72,18 @@ public final class NodeRoutes {
     router.post(
         "/troupe/nodes/{node}/admit",
         call -> store.admin().admit(node(call)).thenCompose(this::decided));
-    // Answers a status, once a node that has voted on an old copy of its disk counts again. The
-    // store goes on without the writes that the copy has made it forget. Without a store, the
-    // answer is `{}`.
+    // Answers a status, once a node that has voted with a stale disk counts again. The store goes
+    // on without the writes that the stale disk has made it forget. Without a store, the answer is
+    // `{}`.
     router.post(
         "/troupe/nodes/{node}/admit-old-copy",
         call ->
             store.isAbsent()
                 ? withoutStore.admit(node(call))
                 : store.admin().admitOldCopy(node(call)).thenCompose(this::decided));
-    // Answers a status, once this node has taken back the replicas that it had set aside for a copy
-    // of a disk. They run from its next start, without the writes of the copy's side. Without a
-    // store, the answer is `{}`.
+    // Answers a status, once this node has taken back the replicas that it had set aside because of
+    // a stale or cloned disk. They run from its next start, without the writes that were made on
+    // the side of that disk. Without a store, the answer is `{}`.
     router.post(
         "/troupe/reject-copy",
         call ->

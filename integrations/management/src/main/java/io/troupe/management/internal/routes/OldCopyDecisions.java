@@ -32,7 +32,7 @@ final class OldCopyDecisions {
     return CompletableFuture.allOf(voters.toArray(CompletableFuture<?>[]::new))
         .handle((_, stopped) -> {
           if (stopped != null || host.oldCopies().hasSetAsideReplicas()) {
-            return Optional.of("not all groups of this node run: ask the node of the old copy");
+            return Optional.of("not all groups of this node run: ask the node with the stale disk");
           }
           List<NodeId> away =
               voters.stream()
@@ -42,12 +42,12 @@ final class OldCopyDecisions {
                   .toList();
           if (!away.isEmpty()) {
             return Optional.of(
-                "the nodes %s are away, and may hold writes that the old copy lacks: start them"
+                "the nodes %s are away, and may hold writes that the stale disk lacks: start them"
                     .formatted(away));
           }
           return host.oldCopies().accept(copy)
               ? Optional.<String>empty()
-              : Optional.of("this node knows of no old copy on which node " + copy + " has voted");
+              : Optional.of("this node knows of no stale disk with which node " + copy + " has voted");
         })
         .thenCompose(OldCopyDecisions::answer);
   }

@@ -95,7 +95,7 @@ public final class Store {
     if (admin.health().isEmpty()) {
       throw new Problem(
               503,
-              "Not founded",
+              "Not bootstrapped",
               "Node %s does not know yet where the shards are: %s"
                   .formatted(admin.self(), String.join("; ", admin.readiness().reasons())))
           .raised();

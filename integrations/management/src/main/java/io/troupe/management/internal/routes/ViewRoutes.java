@@ -96,7 +96,7 @@ public final class ViewRoutes {
     // persistence ids of any form.
     router.get("/troupe/entities", Access.DATA, this::entities);
     // Takes `?type=T&limit=100&after=C`. Answers `{entities[{id, mend}], next}`: the entities of a
-    // type that were mended, in order, each with the `mend` of its [place](#entities).
+    // type that were repaired, in order, each with the `mend` of its [place](#entities).
     router.get("/troupe/entities/mended", Access.DATA, this::mended);
   }
 

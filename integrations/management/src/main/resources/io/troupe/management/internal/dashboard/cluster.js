@@ -113,7 +113,7 @@ export function showDeliveries({deliveries: now, point: {complete}}) {
   const figure = (label, value, isBad, format) => el('span', '',
     el('strong', isBad ? 'bad' : complete ? '' : 'warn unknown', sum(value, complete, format)), el('span', 'note', label));
   byId('deliveries').replaceChildren(
-    figure('sends waiting', now.sends), figure('timers waiting', now.timers),
+    figure('outbox messages waiting', now.sends), figure('timers waiting', now.timers),
     figure('failing', now.failing, now.failing > 0), figure('oldest due', now.oldestDueMillis, false, age));
   setChildren(byId('uncounted'), ...(complete ? [] : [el('p', 'gap', ...words(whyIncomplete()))]));
   byId('failing-count').hidden = now.failing === 0 && complete;

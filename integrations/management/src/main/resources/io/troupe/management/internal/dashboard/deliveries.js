@@ -28,7 +28,7 @@ function retry({persistenceId, number}) {
 }
 
 export function delivery(it, namesEntity) {
-  const what = it.call ? ['Call ', userText(it.call)] : it.timer === null ? ['Send to ', entityLink(it.receiver)] : ['Timer ', userText(it.timer)];
+  const what = it.call ? ['Call ', userText(it.call)] : it.timer === null ? ['Outbox message to ', entityLink(it.receiver)] : ['Timer ', userText(it.timer)];
   const item = record(`delivery ${it.failures > 0 ? 'fails' : ''}`, [el('strong', '', ...what), classOf(it.payload)], `due ${localTime(it.due)}`,
     namesEntity ? el('p', 'facts-of owner', 'of ', entityLink(it.persistenceId)) : '',
     ...value(it.payload),
@@ -48,7 +48,7 @@ async function listStuck({after, trail}) {
   return [
     silentShards.length > 0 ? gap(`${whySilent(silentShards)} What fails there is not known.`) : '',
     deliveries.length > 0 ? el('ol', 'records', ...deliveries.map(it => delivery(it, true)))
-      : silentShards.length > 0 ? '' : el('p', 'note', 'No send, timer or call was found that fails or is overdue.'),
+      : silentShards.length > 0 ? '' : el('p', 'note', 'No failing or overdue outbox message, timer or call was found.'),
     pager('deliveries', {after, trail}, next)];
 }
 

@@ -36,8 +36,8 @@ function heading({type, id}, {persistenceId, shard, nodes, leader, lastSequenceN
     el('h2', '', ...(type ? [link('entities', {type}, userText(type)), ' ', userText(id)] : [userText(persistenceId)])),
     el('p', 'note', `shard ${shard} on ${nodes.join(', ')}; ${leader === null ? 'no leader known' : `led by ${leader}`}`,
       lastSequenceNr === null ? '' : `; ${plural(lastSequenceNr, 'event')}`),
-    mend ? el('p', 'mended', `Mended: ${mend.request ?? 'in another store'}.`,
-      mend.sequenceNr > 0 ? ` Its state rests on the mend at event ${count(mend.sequenceNr)}.` : '') : ''];
+    mend ? el('p', 'mended', `Repaired: ${mend.request ?? 'in another store'}.`,
+      mend.sequenceNr > 0 ? ` Its state is based on the repair at event ${count(mend.sequenceNr)}.` : '') : ''];
 }
 
 const events = () => [...byId('timeline').querySelectorAll('.event')];

@@ -36,7 +36,7 @@ async function listBusiest() {
   })));
   return [
     ...silence(silentNodes),
-    el('p', 'note', `Messages a second: ${sum(perSecond, silentNodes.length === 0, rate)}, as of ${clock(Date.now())}.`,
+    el('p', 'note', `Messages per second: ${sum(perSecond, silentNodes.length === 0, rate)}, as of ${clock(Date.now())}.`,
       maxError > 0 ? ` The rate of an entity may be too low by ${rate(maxError)}.` : ''),
     ...(shards.length === 0 ? [] : [el('div', 'rankings',
       ranking('Entities', entities, named), ranking('Shards', shards, it => [el('strong', '', `Shard ${it.shard}`)]))])];

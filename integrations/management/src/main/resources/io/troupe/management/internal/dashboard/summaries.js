@@ -11,7 +11,7 @@ export function statusOf({persistenceId, failure, failingDelivery: it, complete}
   const mark = (title, ...text) => Object.assign(link('entity', entityOf(persistenceId), ...text), {className: 'link tag bad', title});
   const marks = [
     ...(failure === null ? [] : [mark(reasonOf(failure), 'cannot recover')]),
-    ...(it === null ? [] : [mark(`Failed ${plural(it.failures, 'time')}: ${reasonOf(it.lastFailure)}`, it.call ? userText(it.call) : it.timer === null ? 'send' : 'timer', ' fails')])];
+    ...(it === null ? [] : [mark(`Failed ${plural(it.failures, 'time')}: ${reasonOf(it.lastFailure)}`, it.call ? userText(it.call) : it.timer === null ? 'outbox message' : 'timer', ' fails')])];
   return marks.length > 0 ? el('td', 'status', ...marks)
     : complete ? el('td', 'status zero', 'no failure')
     : Object.assign(el('td', 'status warn', 'not known'), {title: 'Its node has not answered, or has too many failures or deliveries to look through.'});

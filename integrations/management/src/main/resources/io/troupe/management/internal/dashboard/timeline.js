@@ -24,7 +24,7 @@ async function waiting(which) {
   const {deliveries, next} = await ask('entity/deliveries', {...which, limit: MAX_DELIVERIES, json: true});
   return [
     ...deliveries.sort((a, b) => Date.parse(b.due) - Date.parse(a.due)).map(it => delivery(it, false)),
-    ...(next === null ? [] : [el('li', '', gap('More sends or timers wait: `troupe entity` lists them.'))])];
+    ...(next === null ? [] : [el('li', '', gap('More outbox messages or timers wait: `troupe entity` lists them.'))])];
 }
 
 function event({sequenceNr, timestamp, tags, payload}, address, mends) {
@@ -36,7 +36,7 @@ function event({sequenceNr, timestamp, tags, payload}, address, mends) {
   return item;
 }
 
-const mend = ({at, to}) => record('mend', [el('strong', '', 'Mend')], '', el('p', 'facts-of',
+const mend = ({at, to}) => record('mend', [el('strong', '', 'Repair')], '', el('p', 'facts-of',
   to === null ? 'It is not known which of the earlier events count.'
     : to === at ? 'No event was taken back.' : `The state went back to event ${count(to)}.`));
 

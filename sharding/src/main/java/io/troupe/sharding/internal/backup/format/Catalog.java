@@ -391,7 +391,7 @@ public final class Catalog {
       } else if (RowRecords.includes(record)
           && !(manifest.getHasRows() && RowRecords.isWellFormed(record))) {
         throw new UnreadableBackupException(
-            name, "is damaged: it has an impossible receipt, send or timer");
+            name, "is damaged: it has an impossible receipt, outbox message or timer");
       } else if (record.hasBlock()
           && !(manifest.getHasBlocks()
               && Integer.compareUnsigned(

@@ -80,7 +80,7 @@ record BackedUpEntities(Backup backup, Map<String, SavedEntity> byId) {
   private static Manifest ofStore(long store, Manifest backup) {
     if (backup.getStore() != store) {
       throw new Refusal(
-          "backup %s is of another store: that one was founded at %s, and this one at %s. Choose a backup of this store"
+          "backup %s is of another store: that one was bootstrapped at %s, and this one at %s. Choose a backup of this store"
               .formatted(
                   Manifests.describe(backup).id(),
                   Instant.ofEpochMilli(backup.getStore()),

@@ -148,7 +148,7 @@ public final class EntityHistory {
                     .formatted(from + 1, deletedTo));
           } else if (from < mends.lastUnknown()) {
             throw new Refusal(
-                "its data does not tell which events the mend at event %d has taken back: choose a later event"
+                "its data does not tell which events the repair at event %d has taken back: choose a later event"
                     .formatted(mends.lastUnknown()));
           }
           requireShort(start, to);

@@ -60,7 +60,7 @@ final class EntityPlan {
   record Rewind(long to, Optional<SavedEntity> backedUp) {}
 
   private static final String ONCE_MORE =
-      "To go back once more, mend it to the last event that this one has taken back";
+      "To go back once more, repair it to the last event that this one has taken back";
 
   private final TrialStates trials;
   private final StoredEntity stored;
@@ -81,18 +81,18 @@ final class EntityPlan {
   CompletionStage<Outcome> decide() {
     boolean isEmpty = stored.newest() == 0 && status.getState().getRevision() == 0;
     if (status.getWasErased() && (isEmpty || backup != null)) {
-      throw new Refusal("it was erased, and no mend brings erased data back");
+      throw new Refusal("it was erased, and no repair brings erased data back");
     } else if (isEmpty && stored.highest() > 0) {
       throw new Refusal(
-          "a copy has brought it without events, and it has written none to take back");
+          "a migration or a copy job has brought it without events, and it has written none to take back");
     } else if (isEmpty) {
       throw new Refusal(
           "no event and no durable state is stored under TYPE|ID: check the type and the id. An"
-              + " entity with another persistence id cannot be mended");
+              + " entity with another persistence id cannot be repaired");
     } else if (isRepeat() && (request instanceof MendRequest.Undo || trials.behavior().isEmpty())) {
       return completedStage(repeated());
     } else if (request instanceof MendRequest.Undo && status.getLast().getMend() == 0) {
-      return unchanged("this store has no mend of it to undo");
+      return unchanged("this store has no repair of it to undo");
     }
     Snapshot present = stored.newestSnapshot();
     if (!isRepeat()) {
@@ -138,8 +138,8 @@ final class EntityPlan {
   private Outcome repeated() {
     return new Unchanged(
         isMadeElsewhere()
-            ? "a restore or an import has brought this mend. " + ONCE_MORE
-            : "its last mend was this one: " + request.text());
+            ? "a restore or an import has brought this repair. " + ONCE_MORE
+            : "its last repair was this one: " + request.text());
   }
 
   /** Most entities of a search for wrong snapshots need no recovery. */
@@ -168,11 +168,11 @@ final class EntityPlan {
       return replaceState(
               MendEntity.newBuilder().setUndo(true),
               saved,
-              undoNote() + (later > 0 ? "; the revisions after that mend are lost: " + later : ""))
+              undoNote() + (later > 0 ? "; the revisions after that repair are lost: " + later : ""))
           .thenApply(Outcome.class::cast);
     } else if (backup == null) {
       throw new Refusal(
-          "it has a durable state, and neither events nor snapshots: mend it from a backup");
+          "it has a durable state, and neither events nor snapshots: repair it from a backup");
     }
     SavedEntity saved = inBackup(it -> it.state().getRevision());
     StateRecord good = saved.state();
@@ -238,12 +238,12 @@ final class EntityPlan {
   private CompletionStage<Outcome> mendAgain(Snapshot present, Instant since) {
     if (mends.lastUnknown() > 0) {
       throw new Refusal(
-          "its snapshots hold a mend at event %d, and its data does not tell which events that mend has taken back: choose a later time, or mend it with --to-event and --taken-back"
+          "its snapshots hold a repair at event %d, and its data does not tell which events that repair has taken back: choose a later time, or repair it with --to-event and --taken-back"
               .formatted(mends.lastUnknown()));
     }
     long last = mends.lastCounted(mends.end());
     String note =
-        "its snapshots from event %d on are dropped; its mends stay in force"
+        "its snapshots from event %d on are dropped; its repairs stay in force"
             .formatted(mends.end());
     return stateFrom(trials.startOfReplay(last, lastMillisBefore(since), mends), mends)
         .thenCompose(state -> {
@@ -286,10 +286,10 @@ final class EntityPlan {
         .thenApply(isRead -> {
           if (!isRead) {
             throw new Refusal(
-                "it cannot read the snapshot of its mend at event %d: repeat that mend, which `troupe entity TYPE ID` shows"
+                "it cannot read the snapshot of its repair at event %d: repeat that repair, which `troupe entity TYPE ID` shows"
                     .formatted(present.getMendedAt()));
           }
-          return new Unchanged("its newest snapshot is that of a mend");
+          return new Unchanged("its newest snapshot is that of a repair");
         });
   }
 
@@ -333,7 +333,7 @@ final class EntityPlan {
           }
           return wereMendsMadeAgain()
               ? repeatedOr(
-                  new Unchanged("its last mend has made this one again. " + ONCE_MORE), anew)
+                  new Unchanged("its last repair has made this one again. " + ONCE_MORE), anew)
               : anew.get();
         });
   }
@@ -348,9 +348,9 @@ final class EntityPlan {
   private static void refuseFor(ListedMend mend) {
     throw new Refusal(
         mend.hasTo()
-            ? "a mend has taken back its events %d to %d, and they would count again: choose an earlier or a later state, or undo that mend"
+            ? "a repair has taken back its events %d to %d, and they would count again: choose an earlier or a later state, or undo that repair"
                 .formatted(mend.getTo() + 1, mend.getAt())
-            : "it has a mend at event %d, and its data does not tell which events up to there were taken back. Which were they? Name them with --taken-back, such as 3,6-7, or let them count again with --taken-back none"
+            : "it has a repair at event %d, and its data does not tell which events up to there were taken back. Which were they? Name them with --taken-back, such as 3,6-7, or let them count again with --taken-back none"
                 .formatted(mend.getAt()));
   }
 
@@ -423,7 +423,7 @@ final class EntityPlan {
   }
 
   private String undoNote() {
-    return "undoes the mend '" + status.getLast().getRequest() + "'";
+    return "undoes the repair '" + status.getLast().getRequest() + "'";
   }
 
   /** The store does not know whether a projection has passed an event before or after the mend. */
@@ -431,7 +431,7 @@ final class EntityPlan {
     List<String> events = mends.takenBackSince(MendList.of(start));
     return events.isEmpty()
         ? ""
-        : ("; the events %s count again, but a projection that has reached them since that mend has"
+        : ("; the events %s count again, but a projection that has reached them since that repair has"
                 + " skipped them for good: add them to its read model with a command of your own")
             .formatted(String.join(",", events));
   }
@@ -443,8 +443,8 @@ final class EntityPlan {
     String note =
         (backup == null ? "" : "the state is from " + backupName() + ", and ")
             + eventsAfter(last.getTo(), last.getAt())
-            + (list.all().size() > 1 ? "; its earlier mends stay in force" : "")
-            + (isAgain ? "; this replaces its lost mend, and later events count" : "");
+            + (list.all().size() > 1 ? "; its earlier repairs stay in force" : "")
+            + (isAgain ? "; this replaces its lost repair, and later events count" : "");
     return stateWith(list, rewind)
         .thenCompose(state -> {
           Snapshot next = snapshotOf(state, list);
@@ -487,7 +487,7 @@ final class EntityPlan {
   private void requireEvents(Snapshot start, long to) {
     if (start.getSequenceNr() < Math.min(to, status.getDeletedTo())) {
       throw new Refusal(
-          "its events %d to %d are deleted, so that state cannot be replayed: mend it from a backup"
+          "its events %d to %d are deleted, so that state cannot be replayed: repair it from a backup"
               .formatted(start.getSequenceNr() + 1, status.getDeletedTo()));
     }
   }

@@ -66,7 +66,7 @@ final class Hold {
   void requireLasts() {
     if (hasLasted(PLAN_TIME)) {
       throw new Refusal(
-          "its mend has taken longer than the %d s for which its commands can wait: repeat the mend when it has fewer"
+          "its repair has taken longer than the %d s for which its commands can wait: repeat the repair when it has fewer"
               .formatted(EntityHolds.MAX_TIME.toSeconds()));
     }
   }

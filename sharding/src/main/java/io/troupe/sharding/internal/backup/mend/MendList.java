@@ -139,7 +139,7 @@ public record MendList(List<ListedMend> all) {
       return this;
     } else if (!told.all.isEmpty() && told.end() != last) {
       throw new Refusal(
-          "its unknown mends end at event %d: let --taken-back end there, too".formatted(last));
+          "its unknown repairs end at event %d: let --taken-back end there, too".formatted(last));
     }
     return after(told.all.isEmpty() ? NONE.plus(last, last) : told, last);
   }

@@ -169,7 +169,7 @@ public final class MendRun {
     Consumer<Decision> check =
         now -> requireSeen(now.version(), versions.getOrDefault(now.entityId(), ""), takesWrites);
     return run(
-            "mending",
+            "repairing",
             versions.keySet(),
             (decision, again) -> {
               check.accept(decision);
@@ -182,7 +182,7 @@ public final class MendRun {
             })
         .thenApply(all -> {
           LOG.info(
-              "an operator has mended {} entities of type {}: {}",
+              "an operator has repaired {} entities of type {}: {}",
               mended.size(),
               Printable.of(type),
               Printable.of(request.text()));
@@ -193,7 +193,7 @@ public final class MendRun {
   private static void requireSeen(String version, String seen, boolean takesWrites) {
     if (!seen.startsWith(version.substring(0, HALF_VERSION_CHARS))) {
       throw new Refusal(
-          "the plan was for another mend, or the entity was mended or erased since: make a new"
+          "the plan was for another repair, or the entity was repaired or erased since: make a new"
               + " plan");
     } else if (!takesWrites && !seen.equals(version)) {
       throw new Refusal(
@@ -245,7 +245,7 @@ public final class MendRun {
             if (!reply.hasRefused()) {
               return completedStage(true);
             } else if (retries == 0) {
-              throw new Refusal("it has written during the mend: repeat the mend");
+              throw new Refusal("it has written during the repair: repeat the repair");
             }
             return writeWithRetries(again.get(), again, check, retries - 1);
           });
@@ -323,7 +323,7 @@ public final class MendRun {
                         resource.close();
                       } catch (Exception e) {
                         LOG.warn(
-                            "a mend could not close a file or a backup target: {}",
+                            "a repair could not close a file or a backup target: {}",
                             Job.reasonOf(e));
                       }
                     },

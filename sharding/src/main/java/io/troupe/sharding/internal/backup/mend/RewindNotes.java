@@ -76,10 +76,10 @@ final class RewindNotes {
   CompletionStage<List<String>> read(Serialized state) {
     long first = Math.max(rewind.to(), stored.status().getDeletedTo());
     if (stored.newest() == 0) {
-      unknown.add("the sends of its lost revisions cannot be named: those that have arrived stay");
+      unknown.add("the outbox messages of its lost revisions cannot be named: those that have arrived stay");
     } else if (first > rewind.to()) {
       unknown.add(
-          "the sends of the deleted events %d to %d cannot be named: those that have arrived stay"
+          "the outbox messages of the deleted events %d to %d cannot be named: those that have arrived stay"
               .formatted(rewind.to() + 1, first));
     }
     return replayEarlier()
@@ -156,7 +156,7 @@ final class RewindNotes {
   private void addUnknown(long event) {
     if (hasRoom(unknown.size(), MAX_NOTES)) {
       unknown.add(
-          "the sends and timers of event %d cannot be named, as this release fails on it"
+          "the outbox messages and timers of event %d cannot be named, as this release fails on it"
               .formatted(event));
     }
   }
@@ -175,7 +175,7 @@ final class RewindNotes {
       } else if (!timer.getGivesUp().isEmpty()) {
         if (hasRoom(givenUp.size(), MAX_NOTES)) {
           givenUp.add(
-              "event %d has given up its call %s, and the mend does not make it again"
+              "event %d has given up its call %s, and the repair does not make it again"
                   .formatted(event, timer.getName()));
         }
       } else if (changedTimers.containsKey(timer.getName())
@@ -200,11 +200,11 @@ final class RewindNotes {
       ofCalls.stream().limit(MAX_NOTES).forEach(notes::add);
       notes.addAll(givenUp);
     } else {
-      notes.add("too many sends and timers wait to tell which of them no longer fit its state");
+      notes.add("too many outbox messages and timers wait to tell which of them no longer fit its state");
     }
     notes.addAll(unknown);
     if (hasMore) {
-      notes.add("more of its sends, timers or calls no longer fit its state than these notes name");
+      notes.add("more of its outbox messages, timers or calls no longer fit its state than these notes name");
     }
     notes.addAll(waiting.notes());
     return notes;
@@ -215,7 +215,7 @@ final class RewindNotes {
     String receiver = sent.send().getReceiver();
     long left = waiting.ids().stream().filter(it -> it.getReceiver().equals(receiver)).count();
     boolean hasArrived = sent.place() <= sendsByReceiver.getOrDefault(receiver, 0L) - left;
-    return "event %d has sent to %s, and that send %s: %s"
+    return "event %d has sent to %s, and that outbox message %s: %s"
         .formatted(
             sent.event(),
             receiver,
@@ -236,14 +236,14 @@ final class RewindNotes {
                 ? "event %d has set its timer %s, which %s"
                     .formatted(
                         change.event(), name, now.containsKey(name) ? "still waits" : "has fired")
-                : "event %d has cancelled its timer %s, and the mend does not set it again"
+                : "event %d has cancelled its timer %s, and the repair does not set it again"
                     .formatted(change.event(), name)));
     earlierTimers.keySet().stream()
         .filter(name -> !now.containsKey(name))
         .forEach(name ->
             byName.putIfAbsent(
                 name,
-                "its timer %s was due after event %d, and has fired: the mend does not set it again"
+                "its timer %s was due after event %d, and has fired: the repair does not set it again"
                     .formatted(name, rewind.to())));
     rewind.backedUp().ifPresent(entity -> compareTimers(entity, now, byName));
     hasMore |= byName.size() > MAX_NOTES;
@@ -259,7 +259,7 @@ final class RewindNotes {
       if (!timer.hasCall() && !now.containsKey(name)) {
         byName.putIfAbsent(
             name,
-            "its timer %s has fired or was cancelled since the backup: the mend does not set it again"
+            "its timer %s has fired or was cancelled since the backup: the repair does not set it again"
                 .formatted(name));
       }
     });

@@ -32,7 +32,7 @@ final class RewoundTimers {
         .thenCompose(waiting -> {
           if (!waiting.isComplete()) {
             throw new Refusal(
-                "too many sends and timers wait to tell which of them its later writes have made:"
+                "too many outbox messages and timers wait to tell which of them its later writes have made:"
                     + " let all go on with --keep-timers");
           }
           return waiting.timers().isEmpty()
@@ -85,7 +85,7 @@ final class RewoundTimers {
             .map(RewoundTimers::nameOf)
             .collect(Collectors.joining(", "));
     return new Refusal(
-        ("what the mend takes back may have made its %s%s, which would still take effect: drop each"
+        ("what the repair takes back may have made its %s%s, which would still take effect: drop each"
              + " with `troupe deliveries drop TYPE ID NUMBER`, or let all go on with --keep-timers")
             .formatted(
                 named,

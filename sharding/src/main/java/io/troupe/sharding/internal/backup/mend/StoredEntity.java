@@ -57,7 +57,7 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
               notes.add(
                   "%s still waits, with the number %d".formatted(nameOf(it), it.getNumber())));
       if (!isComplete || ids.size() > notes.size()) {
-        notes.add("more sends or timers wait: `troupe entity TYPE ID` lists them");
+        notes.add("more outbox messages or timers wait: `troupe entity TYPE ID` lists them");
       }
       return notes;
     }
@@ -67,7 +67,7 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
       if (call != null) {
         return "its call " + call.getCall().getKind();
       }
-      return id.hasTimer() ? "its timer " + id.getTimer() : "its send to " + id.getReceiver();
+      return id.hasTimer() ? "its timer " + id.getTimer() : "its outbox message to " + id.getReceiver();
     }
   }
 

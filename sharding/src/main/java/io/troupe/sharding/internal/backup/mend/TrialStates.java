@@ -60,7 +60,7 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
   record State(String text, boolean hasFailed, @Nullable Recovered recovered) {
     State orRefuse() {
       if (hasFailed) {
-        throw new Refusal("with this mend it " + StateText.shortened(text, ""));
+        throw new Refusal("with this repair it " + StateText.shortened(text, ""));
       }
       return this;
     }
@@ -94,7 +94,7 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
         DerivedPlugins.otherThanReplicated(setup.system().settings().config(), kind, plugin);
     if (other.isPresent()) {
       throw new Refusal(
-          "its behavior uses the %s plugin '%s', which a mend does not reach: use that of troupe.sharding"
+          "its behavior uses the %s plugin '%s', which a repair does not reach: use that of troupe.sharding"
               .formatted(kind, other.get()));
     }
   }

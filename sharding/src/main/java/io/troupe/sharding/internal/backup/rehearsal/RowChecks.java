@@ -92,7 +92,7 @@ final class RowChecks {
               .formatted(type));
       return;
     }
-    String what = id.hasTimer() ? "the timer " + id.getTimer() : "a send to " + id.getReceiver();
+    String what = id.hasTimer() ? "the timer " + id.getTimer() : "an outbox message to " + id.getReceiver();
     read(kind, owner, "the command of " + what, delivery.getCommand())
         .filter(command -> !expected.isInstance(command))
         .map(command ->

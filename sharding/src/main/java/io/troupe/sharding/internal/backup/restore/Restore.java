@@ -148,7 +148,7 @@ public final class Restore {
         if (!next.leftOut().isEmpty()) {
           warn(
               "Replicas",
-              "some nodes have missed records, and get copies from the others: %s. `troupe status` shows when they have them"
+              "some nodes have missed records, and receive snapshots from the others: %s. `troupe status` shows when they have caught up"
                   .formatted(String.join("; ", next.leftOut())));
         }
         return loaded;

@@ -54,7 +54,7 @@ public enum StoreContract {
         SystemConfig.check(system);
       }),
   COPIES(
-      "copies from and into other plugins",
+      "copying from and into other plugins",
       Artifact.SHARDING,
       "JournalClient RememberedByPekko SnapshotClient",
       system -> {}),
@@ -66,7 +66,7 @@ public enum StoreContract {
       "RecoveringActor",
       system -> RecoveringActor.check(system)),
   DURABLE_EFFECTS(
-      "DurableEffects (keys, sends, timers and views) and rehearsals",
+      "DurableEffects (keys, outbox messages, timers and views) and rehearsals",
       Artifact.PERSISTENCE_TYPED,
       "CapturedValues CommandEffect DurableStateHandlers EventSourcedHandlers InnerBehavior"
           + " InterceptedBehavior MessageTarget SequenceNumbers StartedBehavior TrialRecovery"

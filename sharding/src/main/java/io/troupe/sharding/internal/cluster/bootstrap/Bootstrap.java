@@ -88,7 +88,7 @@ final class Bootstrap {
   /** The number of ticks for which a command may be in the state CHECKING, or FOUNDING. */
   private static final int COMMAND_TICKS = 15;
 
-  private static final String NOT_FOUNDED = "the cluster is not founded yet: ";
+  private static final String NOT_FOUNDED = "the cluster is not bootstrapped yet: ";
 
   private final Actions actions;
   private final ClusterJoin join;
@@ -171,7 +171,7 @@ final class Bootstrap {
       actions.reply(
           given,
           new AdminResult.Refused<>(
-              "node %s is beginning a store by another command: wait for its end"
+              "node %s is bootstrapping the cluster by another command: wait for its end"
                   .formatted(facts.self())));
     } else if (facts.store().hasFounding()) {
       actions.reply(given, given.resultIn(facts.store()));
@@ -299,7 +299,7 @@ final class Bootstrap {
           .map(it -> new AdminResult.Refused<>(it.reason()));
     }
     return isLate
-        ? Optional.of(new AdminResult.Unknown<>("the founding nodes have not agreed in time"))
+        ? Optional.of(new AdminResult.Unknown<>("the bootstrap nodes have not agreed in time"))
         : Optional.empty();
   }
 
@@ -311,7 +311,7 @@ final class Bootstrap {
   Optional<String> waitsFor() {
     if (command != null) {
       // Most objections pass within a moment. One that lasts is the command's result.
-      return Optional.of("a command is beginning a store: wait for its result");
+      return Optional.of("a command is bootstrapping the cluster: wait for its result");
     }
     return switch (state) {
       case STARTING, RUNNING, ENDED -> Optional.empty();

@@ -243,18 +243,17 @@ public final class ForeignNodeFilter implements PeerFilter {
     if (theirs == null || (hasStore() && theirs.foundedMillis() == state.getFoundedMillis())) {
       return FindingCode.FOREIGN_NODE.of(
           node
-              + " is turned away: its cluster and this one run on copies of the same disks, so one"
-              + " is a clone",
+              + " is turned away: its cluster and this one run on clones of the same disks",
           "stop the clone, or give it a network of its own. Change no disk of the original");
     } else if (isReplacedBy(theirs) && isGuest) {
       return FindingCode.FOREIGN_NODE.of(
-          "this node cannot join %s, which %s. It has worked for the store that was founded at %s"
+          "this node cannot join %s, which %s. It has worked for the store that was bootstrapped at %s"
               .formatted(node, tell(theirs), Instant.ofEpochMilli(state.getFoundedMillis())),
           "if that node was started by mistake, stop it. If its store replaces the earlier one,"
               + " restart this node");
     } else if (isReplacedBy(theirs)) {
       return FindingCode.FOREIGN_NODE.of(
-          "this node cannot join %s, which %s. Its own data is of the store that was founded at %s, and is kept"
+          "this node cannot join %s, which %s. Its own data is of the store that was bootstrapped at %s, and is kept"
               .formatted(node, tell(theirs), Instant.ofEpochMilli(state.getFoundedMillis())),
           "if that node was started by mistake, stop it. Only if its store replaces this one, stop"
               + " this node, set its directory aside, and start it with an empty troupe.data-dir");
@@ -274,7 +273,7 @@ public final class ForeignNodeFilter implements PeerFilter {
 
   private static String tell(StoreAnnouncement standing) {
     return standing.hasStore()
-        ? "belongs to the %sstore that was founded at %s"
+        ? "belongs to the %sstore that was bootstrapped at %s"
             .formatted(
                 standing.isRestored() ? "restored " : "",
                 Instant.ofEpochMilli(standing.foundedMillis()))

@@ -149,14 +149,14 @@ final class FoundingCheck {
             withStore(met)
                 .map(member ->
                     ("the member %s has a store already. If this node has lost its disk,"
-                            + " %s. If it is not one of that store's founders, give it an"
+                            + " %s. If it is not one of that store's bootstrap nodes, give it an"
                             + " empty data directory and the same %s as that member")
                         .formatted(member, SecondStore.REMEDY, RingSettings.KEY)))
         .or(() -> silent(met))
         .or(() ->
             unless(
                 unheard,
-                "this node is the only founder, and has not heard from %s, which may have its"
+                "this node is the only bootstrap node, and has not heard from %s, which may have its"
                     + " store. Start those nodes, or take them out of the seed nodes and contact"
                     + " points"));
   }
@@ -166,7 +166,7 @@ final class FoundingCheck {
    * stand for the members: all of them must be peers, which are asked for their store.
    */
   private Optional<String> whyJoinFirst(Facts facts) {
-    String fix = "To found the store before the node joins, ";
+    String fix = "To bootstrap the cluster before the node joins, ";
     if (facts.pekko().discovery().isPresent()
         && (tick <= TICKS_BEFORE_JOIN || settings.contactPoints().isEmpty())) {
       return facts.pekko().discovery();
@@ -221,7 +221,7 @@ final class FoundingCheck {
                     .formatted(address))
             .or(() -> isRestore ? Optional.empty() : soughtByStore());
     Optional<String> silence =
-        unless(missingFounders(facts), "the founding nodes %s do not answer: start them")
+        unless(missingFounders(facts), "the bootstrap nodes %s do not answer: start them")
             .or(() ->
                 silent(
                     met.stream()
@@ -256,7 +256,7 @@ final class FoundingCheck {
             facts.started().settings().nodes().stream()
                 .filter(it -> !ofFounders.containsKey(it))
                 .toList(),
-            "the founding nodes %s have not started their store: see their logs, and"
+            "the bootstrap nodes %s have not started their store: see their logs, and"
                 + " troupe.sharding.auto-start")
         .map(reason -> new Objection(reason, false));
   }
@@ -324,8 +324,8 @@ final class FoundingCheck {
             ring.rule().isByCommand()
                 ? "this node has found no store, and waits for one. If the cluster had a store,"
                     + " start its nodes with their volumes, or run `troupe backup restore"
-                    + " SOURCE`. To begin a new, empty store, run `troupe init`"
-                : "this node has found no store yet, and is none of the founding nodes %s. Start these. If it is meant to be one of them, correct troupe.node-id or %s"
+                    + " SOURCE`. To bootstrap a cluster with an empty store, run `troupe init`"
+                : "this node has found no store yet, and is none of the bootstrap nodes %s. Start these. If it is meant to be one of them, correct troupe.node-id or %s"
                     .formatted(ring.nodes(), RingSettings.KEY));
   }
 
@@ -343,7 +343,7 @@ final class FoundingCheck {
                         : " wants "
                             + FoundingDifference.between(ring.founding(), proposal.getFounding())))
             .collect(Collectors.joining("; "));
-    return "all founding nodes %s must run at the same time once, with equal settings. %s"
+    return "all bootstrap nodes %s must run at the same time once, with equal settings. %s"
         .formatted(ring.nodes(), others.isEmpty() ? "No other one has been heard of" : others);
   }
 }

@@ -44,7 +44,7 @@ public final class SecondStore {
     try {
       return new String(DurableFile.readAll(file), UTF_8);
     } catch (IOException unreadable) {
-      return "This node has founded a second store";
+      return "This node has bootstrapped a second store";
     }
   }
 
@@ -52,7 +52,7 @@ public final class SecondStore {
   static void note(ReplicaHost host, long ownFoundedMillis, KnownStore first) {
     Path file = host.directory(FILE);
     String finding =
-        ("This node has founded a second store at %s: the store that was founded at %s, with the"
+        ("This node has bootstrapped a second store at %s: the store that was bootstrapped at %s, with the"
                 + " voters %s, counts it as a member")
             .formatted(
                 Instant.ofEpochMilli(ownFoundedMillis),

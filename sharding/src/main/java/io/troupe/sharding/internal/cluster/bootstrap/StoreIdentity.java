@@ -189,8 +189,8 @@ final class StoreIdentity {
             && Majority.of(RingRecords.voters(own), RingRecords.voters(other)::contains);
     if (stops || !hasLogged) {
       LOG.error(
-          "The troupe.data-dir of this node belongs to a store that was founded at {}, but {}"
-              + " answer for one that was founded at {}. {}",
+          "The troupe.data-dir of this node belongs to a store that was bootstrapped at {}, but {}"
+              + " answer for one that was bootstrapped at {}. {}",
           Instant.ofEpochMilli(own.getFoundedMillis()),
           RingRecords.voters(other),
           Instant.ofEpochMilli(other.getFoundedMillis()),

@@ -20,7 +20,7 @@ final class CopyCheck {
                 "about " + DiskSpace.inMib(copies.bytesLeft()) + " and " + text(time) + " remain")
             .orElse("their size is not known before a leader has read its shard");
     return FindingCode.COPIES_UNDER_WAY.of(
-        "this node gets copies of shards (%d under way, %d waiting): %s"
+        "this node receives snapshots of shards (%d under way, %d waiting): %s"
             .formatted(copies.underWay(), copies.waiting(), left),
         "wait, and stop no other node");
   }

@@ -93,7 +93,7 @@ public record HealthCheck(
     PlacementReport racks = planner.report(placement.members());
 
     List<Finding> found = new ArrayList<>(reportedBy(nodes, problemsHere));
-    found.addAll(links.problems(away, degraded.size()));
+    found.addAll(links.problems(away, replicasOf(degraded)));
     nodes.forEach(node ->
         found.addAll(
             problemsOf(node, held.getOrDefault(node, List.of()), refilled.contains(node))));
@@ -110,6 +110,16 @@ public record HealthCheck(
     found.addAll(RackRisk.in(racks));
     return new Health(
         away, unavailable, degraded, canMove, racks, refilled, here, ofNodes, Causes.among(found));
+  }
+
+  private DegradedShards replicasOf(List<Integer> degraded) {
+    List<DegradedShards.Replicas> replicas = new ArrayList<>();
+    for (int shard : degraded) {
+      GroupView group = now.shards().get(shard);
+      long healthy = group.holders().stream().filter(node -> isWell(group, node)).count();
+      replicas.add(new DegradedShards.Replicas((int) healthy, group.holders().size()));
+    }
+    return new DegradedShards(replicas, now.shards().size());
   }
 
   /** Returns the nodes on which the operator must act. */
@@ -274,7 +284,7 @@ public record HealthCheck(
 
   private static Finding whileFilled(Finding lost) {
     return FindingCode.DISK_LOST.of(
-        lost.nodes(), lost.summary(), "it is being filled: wait, and stop no other node");
+        lost.nodes(), lost.summary(), "it is being rebuilt: wait, and stop no other node");
   }
 
   private Optional<NodeReport> reportOf(NodeId node) {

@@ -157,12 +157,12 @@ public final class HealthMonitor {
   public void start(ActorSystem<?> system) {
     ownProblems.add("Artery", () -> artery.problems(knownNodes()));
     ownProblems.add(
-        "old copies",
+        "stale disks",
         () -> host.oldCopies().problems().stream().map(HealthMonitor::finding).toList());
     ownProblems.add(
         "duplicate ids", () -> host.duplicates().stream().map(DuplicateCheck::finding).toList());
     ownProblems.add(
-        "the copies", () -> host.copyProgress().map(CopyCheck::findingOf).stream().toList());
+        "the snapshot transfers", () -> host.copyProgress().map(CopyCheck::findingOf).stream().toList());
     surveyor.listen(system);
     // TLS goes by the system's clock, also where a test has a clock of its own.
     ownProblems.add(
@@ -540,7 +540,7 @@ public final class HealthMonitor {
     if (!work.isEmpty()) {
       return String.join("; ", work);
     }
-    return ("node %s has not heard from the group ring: the store is not founded yet, or most of"
+    return ("node %s has not heard from the group ring: the cluster is not bootstrapped yet, or most of"
             + " its nodes are stopped or cut off")
         .formatted(self);
   }

@@ -49,7 +49,7 @@ public record LostDisks(Survey now) {
     if (nodes().size() > 1) {
       return Optional.of("the nodes " + nodes() + " have all lost their disks");
     } else if (now.reports().stream().anyMatch(LostDisks::showsOldCopy)) {
-      return Optional.of("a node was started on an old copy of its disk");
+      return Optional.of("a node was started on a stale disk");
     } else if (now.reports().stream().anyMatch(it -> !it.survivors().isEmpty())) {
       return Optional.of(
           "a recovery is under way, or has ended less than %d minutes ago"

@@ -37,26 +37,44 @@ record PartitionDetector(HealthCheck check) {
   /**
    * Returns a finding for each node with cut links, and for the other nodes that are away.
    *
-   * @param degraded the number of shards that are served but lack a replica
+   * @param degraded the shards that are served but lack a replica
    */
-  List<Finding> problems(List<NodeId> away, int degraded) {
-    String effect = degraded == 0 ? "" : "; shards that are served but lack a replica: " + degraded;
+  List<Finding> problems(List<NodeId> away, DegradedShards degraded) {
+    String effect = degraded.sentence().map(it -> ". " + it).orElse("");
     return Stream.of(
             Survey.nodesOf(check.now().placement()).stream().flatMap(this::cutLinksOf),
-            having(Absence.ENDED, away)
-                .map(nodes ->
-                    FindingCode.NODE_DOWN.of(
-                        nodes,
-                        "the machines of the nodes " + nodes + " refuse connections" + effect,
-                        "start those nodes, unless they run behind a firewall")),
-            having(Absence.UNKNOWN, away)
-                .map(nodes ->
-                    FindingCode.NODE_UNREACHABLE.of(
-                        nodes,
-                        "the nodes " + nodes + " are silent, and may still run" + effect,
-                        "check their machines and the network")))
+            having(Absence.ENDED, away).map(nodes -> down(nodes, effect)),
+            having(Absence.UNKNOWN, away).map(nodes -> silent(nodes, effect)))
         .flatMap(findings -> findings)
         .toList();
+  }
+
+  private static Finding down(List<NodeId> nodes, String effect) {
+    String names = namesOf(nodes);
+    return nodes.size() == 1
+        ? FindingCode.NODE_DOWN.of(
+            nodes,
+            names + " is down: its machine refuses connections" + effect,
+            "start " + names + ", unless it runs behind a firewall")
+        : FindingCode.NODE_DOWN.of(
+            nodes,
+            names + " are down: their machines refuse connections" + effect,
+            "start " + names + ", unless they run behind a firewall");
+  }
+
+  private static Finding silent(List<NodeId> nodes, String effect) {
+    boolean isOne = nodes.size() == 1;
+    return FindingCode.NODE_UNREACHABLE.of(
+        nodes,
+        namesOf(nodes) + (isOne ? " is" : " are") + " silent, and may still run" + effect,
+        "check " + (isOne ? "its machine" : "their machines") + " and the network");
+  }
+
+  private static String namesOf(List<NodeId> nodes) {
+    List<String> names = nodes.stream().map(NodeId::value).toList();
+    return names.size() == 1
+        ? names.getFirst()
+        : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
   }
 
   private Stream<List<NodeId>> having(Absence absence, List<NodeId> away) {

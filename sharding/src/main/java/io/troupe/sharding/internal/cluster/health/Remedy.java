@@ -19,7 +19,7 @@ enum Remedy {
       "the running nodes can serve the shards %s without a recovery",
       "wait, and if this lasts, see their logs"),
   MEND_LINKS(
-      "the shards %s need nodes that run, but that this node does not reach", "mend the network"),
+      "the shards %s need nodes that run, but that this node does not reach", "fix the network"),
   FIND_NODES(
       "the shards %s need nodes that are away, and may still run",
       "check the network, and start those that have stopped"),

@@ -42,7 +42,7 @@ public enum Trouble {
       Vote.LOST,
       Outlook.LASTS,
       "has empty replicas, which do not count",
-      "if its disk was lost and the store does not fill it by itself, run `troupe nodes replace"
+      "if its disk was lost and the store does not rebuild it by itself, run `troupe nodes replace"
           + " %1$s`; stop no other node"),
   /** {@link #EMPTY} as it is told while nothing says that a disk was lost. */
   NEW(
@@ -54,16 +54,16 @@ public enum Trouble {
       Vote.LOST,
       Outlook.LASTS,
       "has lost its disk, and does not count in majorities",
-      "unless the store fills it by itself, run `troupe nodes replace %1$s`; stop no other node"),
+      "unless the store rebuilds it by itself, run `troupe nodes replace %1$s`; stop no other node"),
   OLD_COPY(
       Vote.LOST,
       Outlook.LASTS,
-      "was started on an old copy of its disk, and does not count in majorities",
+      "was started on a stale disk, and does not count in majorities",
       "run `troupe nodes replace %1$s`; stop no other node"),
   LACKS_STATE(
       Vote.DELAYED,
       Outlook.MAY_PASS,
-      "waits to be filled again, as its state is damaged or incomplete",
+      "waits to be rebuilt, as its state is damaged or incomplete",
       "stop no other node"),
   LEARNING(
       Vote.DELAYED,

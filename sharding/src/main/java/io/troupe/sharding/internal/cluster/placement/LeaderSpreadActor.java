@@ -262,7 +262,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
         .distinct()
         .map(cause ->
             FindingCode.HAND_OVER_FAILS.of(
-                "node %s could not hand a shard over, because %s. It tries again, with growing pauses"
+                "node %s could not transfer the leadership of a shard, because %s. It tries again, with a growing backoff"
                     .formatted(self, cause),
                 "check the other node's log, disk and network"));
   }

@@ -34,7 +34,7 @@ public final class FoundingDifference {
     }
     if (RingRecords.nodes(stored).contains(self) && !stored.equals(here)) {
       LOG.error(
-          "The configuration of this node differs from what the cluster was founded with: {}. The"
+          "The configuration of this node differs from what the cluster was bootstrapped with: {}. The"
               + " cluster keeps its stored settings; correct the configuration{}",
           between(here, stored),
           here.getReplicas() == stored.getReplicas()

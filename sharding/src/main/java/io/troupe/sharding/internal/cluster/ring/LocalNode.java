@@ -225,7 +225,7 @@ public final class LocalNode {
           directory,
           founders);
     } else {
-      LOG.info("Node {} is not a founding node: it can reach all shards, and stores none", self);
+      LOG.info("Node {} is not a bootstrap node: it can reach all shards, and stores none", self);
     }
   }
 

@@ -39,7 +39,7 @@ final class ReplicaCountLog {
               : "Shards survive the loss of fewer nodes than you asked for");
     } else if (before.hasTable() && before.getMembersCount() < wanted) {
       LOG.info(
-          "The store has enough nodes for {} replicas now; the shards are being copied", wanted);
+          "The store has enough nodes for {} replicas now; the new replicas are catching up", wanted);
     }
   }
 }

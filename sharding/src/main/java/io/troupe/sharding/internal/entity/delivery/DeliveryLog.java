@@ -75,7 +75,7 @@ final class DeliveryLog {
     if (delivery.hasCall()) {
       return "the outcome of a call of " + Printable.of(delivery.getCall().getKind());
     }
-    return delivery.getId().hasReceiver() ? "a send" : "a timer";
+    return delivery.getId().hasReceiver() ? "an outbox message" : "a timer";
   }
 
   /** A call has failed for good, and no entity hears of it. This line is all that is left of it. */
@@ -104,7 +104,7 @@ final class DeliveryLog {
     warn(
         "",
         QUIET,
-        "shard {} cannot read or update its sends and timers, which is tried again: {}",
+        "shard {} cannot read or update its outbox messages and timers, which is tried again: {}",
         shard,
         Printable.of(cause.toString()));
   }

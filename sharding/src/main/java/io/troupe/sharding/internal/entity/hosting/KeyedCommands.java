@@ -79,7 +79,7 @@ final class KeyedCommands {
     if (host == null) {
       KeyedAnswer.unseen(
               (Keyed) sent.message().content(),
-              ("the type %s takes no keys, sends or timers: start it with init(entity,"
+              ("the type %s takes no keys, outbox messages or timers: start it with init(entity,"
                       + " DurableEffects.none(type)) on every node")
                   .formatted(Printable.of(type)))
           .sendFor(sent.message());

@@ -219,7 +219,7 @@ public final class AskKeys {
       KeyOutcome outcome =
           isRepeated && keyed.outcome().getKind() == KeyOutcome.Kind.FAILED
               ? KeyedAnswer.interrupted(
-                      "it was sent more than once, and one copy has failed: "
+                      "it was sent more than once, and one of the attempts has failed: "
                           + keyed.outcome().getWhy())
                   .outcome()
               : keyed.outcome();

@@ -154,7 +154,7 @@ public final class OnceType {
     if (!hasNotedEnvelopes.getAndSet(true)) {
       LOG.info(
           "entities of type {} have a mailbox of their own. Priority mailboxes do not recognise"
-              + " commands with a key, sends and timers: these are in an envelope",
+              + " commands with a key, outbox messages and timers: these are in an envelope",
           Printable.of(name()));
     }
   }

@@ -82,7 +82,7 @@ public final class DroppedMessages {
     counts.clear();
     delayed.forEach((reason, count) ->
         LOG.warn(
-            "{} sends or timers to entities of type {} will be tried again: {}",
+            "{} outbox messages or timers to entities of type {} will be tried again: {}",
             count,
             Printable.of(type),
             reason));

@@ -76,7 +76,7 @@ final class DeliveryWatch {
       waitForStash(LATER_WAIT_FOR_STASH);
       throw Restless.forNow(
           rest.attempts().isEmpty()
-              ? "a shard still works on its sends, timers or keys"
+              ? "a shard still works on its outbox messages, timers or keys"
               : nameOf(rest.attempts().get(0)) + " is still on its way");
     }
     Set<Long> now =
@@ -157,7 +157,7 @@ final class DeliveryWatch {
       return "the call '%s' of %s".formatted(delivery.getCall().getKind(), id.getPersistenceId());
     }
     return id.hasReceiver()
-        ? "the send from %s to %s".formatted(id.getPersistenceId(), id.getReceiver())
+        ? "the outbox message from %s to %s".formatted(id.getPersistenceId(), id.getReceiver())
         : "the timer '%s' of %s".formatted(id.getTimer(), id.getPersistenceId());
   }
 }

@@ -118,7 +118,7 @@ public final class StoreReader {
     } else if (id.hasReceiver() && !scope.contains(id.getReceiver())) {
       writer.leaveOut(
           id.getPersistenceId(),
-          "its sends to entities outside this export still wait, and are not in the file: export"
+          "its outbox messages to entities outside this export still wait, and are not in the file: export"
               + " again when they are delivered, or export the whole store");
     } else {
       writer.add(record);

@@ -136,7 +136,7 @@ final class BothSides {
     String numbers = numbersOf(following, leading);
     if (following.number() < leading.number() && !plan.isOfAll()) {
       return new Outcome(
-          Verdict.BEHIND, numbers + ": copy again, and see whether the copy refuses it");
+          Verdict.BEHIND, numbers + ": copy again, and see whether the copy job refuses it");
     }
     Outcome now = compare(following, leading);
     boolean hasHistory = !following.isDurableState() && !leading.isDurableState();

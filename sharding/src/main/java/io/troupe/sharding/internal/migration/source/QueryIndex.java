@@ -173,7 +173,7 @@ final class QueryIndex {
       warnings.add(
           ("%s has offsets of %s, which Troupe cannot translate. Events of different ids may lose"
                   + " their order. Give each projection the offset of its tag's last event in"
-                  + " Troupe, after the last copy and before any entity writes")
+                  + " Troupe, after the last copy job and before any entity writes")
               .formatted(source.journal().orElseThrow(), end.getClass()));
     }
   }

@@ -22,7 +22,7 @@ public enum JobKind {
   REHEARSAL("a rehearsal", "It has changed nothing: run it again"),
 
   /** A mend or its plan. Two of them could not recover the same entity at once. */
-  MEND("a mend", "Each entity is mended wholly or not at all: repeat the mend"),
+  MEND("a repair", "Each entity is repaired wholly or not at all: repeat the repair"),
 
   SEARCH("a search for failing entities", "It has changed nothing: run it again"),
 
@@ -37,7 +37,7 @@ public enum JobKind {
   /** The deletion of a send or a timer, or the retry or failure of a call. */
   DROP("", "`troupe entity TYPE ID` shows whether it still waits");
 
-  private static final String TRANSFER = "an export, import or copy";
+  private static final String TRANSFER = "an export, import or copy job";
 
   private final String oneAtATime;
   private final String ifUnknown;

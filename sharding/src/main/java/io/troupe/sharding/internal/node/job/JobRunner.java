@@ -228,7 +228,7 @@ public final class JobRunner {
                   self,
                   bootstrap.waitsFor().stream()
                       .findFirst()
-                      .orElse("start all founding nodes, see its log, or ask another node")));
+                      .orElse("start all bootstrap nodes, see its log, or ask another node")));
     }
     return placed.join();
   }

@@ -204,7 +204,7 @@ final class ShardWrites {
               answer(reply);
             } else {
               repeat(
-                  "the group ring has not recorded that this shard has begun, and needs a"
+                  "the group ring has not recorded that this shard is bootstrapped, and needs a"
                       + " majority for that: see `troupe status`");
             }
           });

@@ -136,7 +136,7 @@ public final class Repair {
   private void logRebuilt(Set<Integer> leftOut, Set<Integer> lastCopies) {
     LOG.warn(
         "The damaged database in {} was set aside, and its whole shards were copied into a new"
-            + " one. The shards {} are filled again from their logs, or from other nodes",
+            + " one. The shards {} are rebuilt from their logs, or from other nodes",
         database.directory(),
         leftOut);
     List<Integer> waiting = lastCopies.stream().filter(leftOut::contains).toList();

@@ -368,11 +368,10 @@ public final class ShardDatabase implements AutoCloseable {
   Optional<String> whyKept() {
     if (!settings.refills()) {
       return Optional.of(
-          "It is kept as it is: switch troupe.sharding.state.refill on and restart this node, to"
-              + " have it filled from the other replicas");
+          "It is kept as it is: switch troupe.sharding.state.refill on and restart this node, to have it rebuilt from the other replicas");
     } else if (copies.size() >= DamagedCopies.MAX) {
       return Optional.of(
-          "It was damaged again and again while it was filled (" + copies + "): replace the disk");
+          "It was damaged again and again while it was being rebuilt (" + copies + "): replace the disk");
     }
     return Optional.empty();
   }
@@ -477,7 +476,7 @@ public final class ShardDatabase implements AutoCloseable {
     if (!kept.isEmpty()) {
       problems.add(
           FindingCode.STATE_DAMAGED.of(
-              "the damaged state of this node is kept in %s until the other replicas have filled this one"
+              "the damaged state of this node is kept in %s until the other replicas have rebuilt this one"
                   .formatted(kept),
               "they must run for that, so stop no other node"));
     }

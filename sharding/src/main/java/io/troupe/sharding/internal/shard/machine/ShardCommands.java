@@ -36,7 +36,7 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
 
   /** A refusal only for the session, which thereby answers a repeated drop as it did the first. */
   private static final Reply NOT_WAITING =
-      Replies.refused(Refused.Reason.NOT_NEXT, "no such send or timer waits");
+      Replies.refused(Refused.Reason.NOT_NEXT, "no such outbox message or timer waits");
 
   Reply apply(Command command, long index) {
     Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;

@@ -51,7 +51,7 @@ class PartitionDetectorTest {
     assertThat(check("a", new Reports().survey(), reports, "b").health(false, List.of()).ofNodes())
         .singleElement()
         .asString()
-        .contains("[b] are silent");
+        .contains("b is silent");
   }
 
   @Test
@@ -74,7 +74,7 @@ class PartitionDetectorTest {
           .noneMatch(line -> line.contains("recover"));
     }
     assertThat(lasting("a", alone, "bc"))
-        .anyMatch(line -> line.contains("[b, c] refuse connections"))
+        .anyMatch(line -> line.contains("b and c are down"))
         .anyMatch(line -> line.contains("`troupe recover`"));
   }
 

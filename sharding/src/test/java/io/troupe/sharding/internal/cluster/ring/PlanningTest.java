@@ -293,9 +293,9 @@ class PlanningTest {
                 "node-unreachable",
                 Finding.Severity.WARNING,
                 List.of(new NodeId("a")),
-                "the nodes [a] are silent, and may still run; shards that are served but lack a"
-                    + " replica: 31",
-                "check their machines and the network"));
+                "a is silent, and may still run. All 31 shards are served, with two of three"
+                    + " replicas",
+                "check its machine and the network"));
 
     away.add("b");
     assertThat(health().unavailable()).hasSize(SHARDS);

@@ -133,16 +133,16 @@ public final class RowImport implements Closeable {
     if (hasDeliveries) {
       inTasks(
           deliveries,
-          "holding sends and timers",
+          "holding outbox messages and timers",
           (id, batch, isLast) -> unlessRefused(id, hold(id, batch, isLast)));
     }
     Copied copied = rest.run();
     inTasks(keys, "writing keys", (id, batch, _) -> unlessRefused(id, () -> write(id, batch)));
     inTasks(
         toConfirm,
-        "confirming sends and timers",
+        "confirming outbox messages and timers",
         (id, _, _) -> unlessRefused(id, () -> confirm(id)));
-    inTasks(toRelease, "releasing sends and timers", (id, _, _) -> () -> release(id));
+    inTasks(toRelease, "releasing outbox messages and timers", (id, _, _) -> () -> release(id));
     return new Copied(
         copied.ids(),
         copied.events(),
@@ -156,7 +156,7 @@ public final class RowImport implements Closeable {
             ? List.of()
             : List.of(
                 leftOut.sum()
-                    + " sends and timers of the file are left out: the store had the data of their"
+                    + " outbox messages and timers of the file are left out: the store had the data of their"
                     + " entities already, so they wait there or have taken effect"));
   }
 
@@ -208,7 +208,7 @@ public final class RowImport implements Closeable {
     }
     return () -> {
       if (known == null) {
-        throw new RefusedIdException("its history or state must stand before its sends and timers");
+        throw new RefusedIdException("its history or state must stand before its outbox messages and timers");
       } else if (step.getToHoldCount() > 0) {
         store.write(id, step);
       }
@@ -241,9 +241,9 @@ public final class RowImport implements Closeable {
     }
     throw new RefusedIdException(
         held.count == 0
-            ? "the store has some of its events, so it cannot be told which of its sends and"
+            ? "the store has some of its events, so it cannot be told which of its outbox messages and"
                 + " timers have taken effect"
-            : "the store holds other sends or timers for it, of an import that has not ended, or"
+            : "the store holds other outbox messages or timers for it, of an import that has not ended, or"
                 + " the file has a timer twice: drop those that `troupe entity TYPE ID` shows, and"
                 + " import again");
   }

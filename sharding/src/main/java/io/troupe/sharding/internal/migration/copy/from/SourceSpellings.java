@@ -95,7 +95,7 @@ final class SourceSpellings {
     if (spellings.size() == 1) {
       throw new RefusedIdException(
           ("the source stores it as %s, which is another id in Troupe: use that spelling, and"
-                  + " remove what a copy has brought under this one with `troupe erase TYPE ID`")
+                  + " remove what was copied under this one with `troupe erase TYPE ID`")
               .formatted(Collations.shown(spellings)));
     }
     String why = mixed(spellings);

@@ -193,7 +193,7 @@ public final class StoreDestination implements Destination {
           "the destination has events, to which the snapshot may not belong");
     } else if (entity.staged().getIsJournalRead() && here.getCopiedFrom() == source) {
       throw new RefusedIdException(
-          "an earlier copy has brought it, and the source has nothing of it any more: remove it"
+          "it was copied earlier, and the source has nothing of it any more: remove it"
               + " here with `troupe erase TYPE ID`");
     }
     entity.staged().setIsSnapshotStoreRead(false); // so that it keeps its snapshots
@@ -238,15 +238,15 @@ public final class StoreDestination implements Destination {
     if (number > here.getNewest()) {
       if (!hasMendsOf(ours, theirs)) {
         throw new RefusedIdException(
-            "it was mended here, and the source's later snapshot does not list that mend: leave it"
-                + " out, bring only its events, or undo the mend");
+            "it was repaired here, and the source's later snapshot does not list that repair: leave it"
+                + " out, bring only its events, or undo the repair");
       }
     } else if ((replaces ? !ours.equals(theirs) : number > ours.getSequenceNr())
         && (!hasMendsOf(ours, theirs) || store.hasMendedSnapshots(entity.id()))
         && !(ours.hasState() && theirs.hasState() && areSame(entity, ours, theirs))) {
       throw new RefusedIdException(
-          "it was mended here, and the source's snapshots would undo that: leave it out, or undo"
-              + " the mend");
+          "it was repaired here, and the source's snapshots would undo that: leave it out, or undo"
+              + " the repair");
     }
   }
 
@@ -288,7 +288,7 @@ public final class StoreDestination implements Destination {
             page -> {
               if (page.stream().anyMatch(delivery -> delivery.getHeld() == 0)) {
                 throw new RefusedIdException(
-                    "the store has some of its events, and sends or timers that the later events"
+                    "the store has some of its events, and outbox messages or timers that the later events"
                         + " may have ended");
               }
             });

@@ -234,7 +234,7 @@ public record StoreRecords(
   void changeOwn(ChangeState.Builder change) {
     if (tryWrite(change.getPersistenceId(), Command.newBuilder().setChangeState(change))
         .hasRefused()) {
-      throw new IllegalStateException("another node has run a copy at the same time");
+      throw new IllegalStateException("another node has run a copy job at the same time");
     }
   }
 

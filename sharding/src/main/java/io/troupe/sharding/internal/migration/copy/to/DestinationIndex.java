@@ -87,7 +87,7 @@ public final class DestinationIndex {
       throw ofCopy;
     } catch (RuntimeException failure) {
       LOG.warn(
-          "The copy cannot list the ids in its destination, so it does not find those that were"
+          "The copy job cannot list the ids in its destination, so it does not find those that were"
               + " erased here: {}",
           Job.reasonOf(failure));
     }

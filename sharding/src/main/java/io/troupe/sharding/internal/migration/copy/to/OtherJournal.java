@@ -53,7 +53,7 @@ final class OtherJournal implements Targets.Journal {
     this.standIns = new StandIns(journal);
     if (journal.adaptsWrites(Tagged.class)) {
       throw new IllegalArgumentException(
-          "an event adapter would change all events a second time: for the copy, remove the"
+          "an event adapter would change all events a second time: for the copy job, remove the"
               + " binding to a class as general as Object or Serializable from "
               + pluginId
               + ".event-adapter-bindings");

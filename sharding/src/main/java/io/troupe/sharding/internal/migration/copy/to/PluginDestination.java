@@ -121,7 +121,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
           "events were deleted, so entities need their snapshots: name a snapshot store, too");
     } else if (lacksSnapshots && record.getSnapshot().getSnapshot().getMendedAt() > 0) {
       throw new IllegalArgumentException(
-          "entities were mended, so they need their snapshots: name a snapshot store, too");
+          "entities were repaired, so they need their snapshots: name a snapshot store, too");
     }
     return (record.hasHistory() && journal != null)
         || (record.hasSnapshot() && snapshots != null)

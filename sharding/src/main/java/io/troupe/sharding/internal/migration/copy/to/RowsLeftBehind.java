@@ -51,10 +51,10 @@ public final class RowsLeftBehind {
 
   private String waiting() {
     return calls == 0
-        ? counted(sends, "send") + " and " + counted(timers, "timer")
+        ? counted(sends, "outbox message") + " and " + counted(timers, "timer")
         : "%s, %s and %s"
             .formatted(
-                counted(sends, "send"), counted(timers - calls, "timer"), counted(calls, "call"));
+                counted(sends, "outbox message"), counted(timers - calls, "timer"), counted(calls, "call"));
   }
 
   private static String counted(long count, String noun) {

@@ -8,9 +8,9 @@ public final class SkippedMendException extends IllegalStateException {
 
   public SkippedMendException(long mendedAt) {
     super(
-        ("it was mended at event %d, and has read no snapshot with that mend, so the bad events"
+        ("it was repaired at event %d, and has read no snapshot with that repair, so the bad events"
                 + " would count again: keep its snapshots readable and recover from them, or repeat"
-                + " the mend")
+                + " the repair")
             .formatted(mendedAt));
     FailedRecovery.markUnreadable(this, FailedRecovery.Step.SNAPSHOT, mendedAt);
   }

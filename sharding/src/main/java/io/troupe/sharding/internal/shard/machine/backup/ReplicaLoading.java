@@ -111,7 +111,7 @@ final class ReplicaLoading {
   void end(ReplicaStatus confirmed) {
     if (!loaded.build().equals(confirmed)) {
       throw new CopyNeededException(
-          "this replica has missed a part of the restore, and takes a copy from the leader");
+          "this replica has missed a part of the restore, and receives a snapshot from the leader");
     }
     overlay.delete(keys.replicaStatus());
     loaded.clear();

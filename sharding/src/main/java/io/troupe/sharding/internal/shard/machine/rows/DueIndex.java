@@ -198,7 +198,7 @@ final class DueIndex {
         ? entry
         : overlay
             .get(keys.delivery(entry.getId()), Delivery.parser())
-            .orElseThrow(() -> keys.shard().missing("a send or a timer"));
+            .orElseThrow(() -> keys.shard().missing("an outbox message or a timer"));
   }
 
   private TimeIndex indexOf(Delivery delivery) {

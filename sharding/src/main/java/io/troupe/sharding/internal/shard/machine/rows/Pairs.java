@@ -97,7 +97,7 @@ final class Pairs {
     ByteBuffer value =
         overlay
             .get(keys.neighbours(send))
-            .orElseThrow(() -> keys.shard().missing("the place of send " + send));
+            .orElseThrow(() -> keys.shard().missing("the place of outbox message " + send));
     return new Neighbours(value.getLong(0), value.getLong(Long.BYTES));
   }
 }

@@ -20,7 +20,7 @@ final class RowSizes {
         || rows.getKey().getSerializedSize() > MAX_NAME_BYTES) {
       return Optional.of("the id or the key has more than " + RowLimits.MAX_NAME_BYTES + " bytes");
     } else if (rows.getSendsCount() + rows.getTimersCount() > RowLimits.MAX_ROWS) {
-      return Optional.of("it has more than " + RowLimits.MAX_ROWS + " sends and timers");
+      return Optional.of("it has more than " + RowLimits.MAX_ROWS + " outbox messages and timers");
     }
     boolean fits = rows.getReceipt().getSerializedSize() <= MAX_ROW_BYTES;
     for (int i = 0; i < rows.getSendsCount(); i++) {
@@ -32,6 +32,6 @@ final class RowSizes {
     return fits
         ? Optional.empty()
         : Optional.of(
-            "its reply, a send or a timer has more than " + RowLimits.MAX_OBJECT_BYTES + " bytes");
+            "its reply, an outbox message or a timer has more than " + RowLimits.MAX_OBJECT_BYTES + " bytes");
   }
 }

@@ -168,7 +168,7 @@ final class TimeIndex {
           return head.size() < wanted;
         });
     if (head.size() < wanted) {
-      throw keys.missing("the due time of a send or a timer");
+      throw keys.missing("the due time of an outbox message or a timer");
     }
   }
 

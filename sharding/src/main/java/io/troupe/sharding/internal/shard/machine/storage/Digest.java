@@ -163,7 +163,7 @@ public final class Digest {
     }
     LOG.warn(
         "shard {}: the replica on {} differs from the one on this node at index {} of the log. If a"
-            + " majority of {} agrees, the other replicas are filled again from it",
+            + " majority of {} agrees, the other replicas are rebuilt from that majority",
         keys.shard(),
         report.getNode(),
         report.getIndex(),
