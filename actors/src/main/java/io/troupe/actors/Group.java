@@ -77,8 +77,8 @@ public interface Group<C, Q, R> {
   }
 
   /**
-   * Asks this node's replica, if it leads, to transfer leadership to {@code target} or, if that is empty, to
-   * the most up-to-date voter.
+   * Asks this node's replica, if it leads, to transfer leadership to {@code target} or, if that is
+   * empty, to the most up-to-date voter.
    */
   void transferLeadership(Optional<NodeId> target);
 

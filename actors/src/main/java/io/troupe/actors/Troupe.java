@@ -59,9 +59,9 @@ public final class Troupe implements Extension {
   }
 
   /**
-   * Lets this node bootstrap the application's groups, registers and synods that have no data on any
-   * member, now and for the life of its data directory. A server bootstraps none before, as it cannot
-   * tell a first start from the loss of all volumes. {@code troupe init} does the same.
+   * Lets this node bootstrap the application's groups, registers and synods that have no data on
+   * any member, now and for the life of its data directory. A server bootstraps none before, as it
+   * cannot tell a first start from the loss of all volumes. {@code troupe init} does the same.
    *
    * <p>Call it once, on one of the first members, because an operator has said so. An application
    * that calls it at each start would bootstrap empty groups after such a loss.

@@ -8,7 +8,8 @@ import org.apache.pekko.pattern.AskTimeoutException;
  * command may have taken effect or not. See {@code troupe.sharding.entities.interrupt-asks}.
  *
  * <p>An {@link ReplicatedSharding#entityRefOnce ask with a key} survives that. It fails in this way
- * if its entity stops again and again, or if one of several attempts to send its command has failed.
+ * if its entity stops again and again, or if one of several attempts to send its command has
+ * failed.
  */
 public final class AskInterruptedException extends AskTimeoutException {
   private static final long serialVersionUID = 1L;

@@ -11,7 +11,8 @@ import java.time.Instant;
  * @param time the moment that it holds, by the clock of the node that took it
  * @param shards the number of shards of its cluster
  * @param records the number of its own records, without those of earlier backups. Only the result
- *     of a restore counts those too. Each receipt of a key, each outbox message and each timer is a record
+ *     of a restore counts those too. Each receipt of a key, each outbox message and each timer is a
+ *     record
  * @param bytes the size of these records in the target
  */
 public record Backup(

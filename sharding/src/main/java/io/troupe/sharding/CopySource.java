@@ -143,7 +143,8 @@ public final class CopySource {
   }
 
   /**
-   * Names persistence ids that are read in addition to those that the source lists. A copy job lists each of them that matches nothing as refused.
+   * Names persistence ids that are read in addition to those that the source lists. A copy job
+   * lists each of them that matches nothing as refused.
    */
   public CopySource withIds(Collection<String> persistenceIds) {
     return new CopySource(
@@ -162,8 +163,8 @@ public final class CopySource {
    * may run meanwhile. The type of a persistence id is what stands before its first {@code |}; an
    * id without that character has the empty type.
    *
-   * <p>A query by tag reads one store. So the copy job is also refused if a chosen type has a tag in
-   * common with another type, unless {@link #withSplitTags} names that tag.
+   * <p>A query by tag reads one store. So the copy job is also refused if a chosen type has a tag
+   * in common with another type, unless {@link #withSplitTags} names that tag.
    *
    * @throws IllegalArgumentException if there is no type, or if one has a {@code |}
    */
@@ -176,8 +177,9 @@ public final class CopySource {
   }
 
   /**
-   * Lets a copy job for {@linkplain #withTypes some types} leave these tags in both stores. The copy job notes no offset for such a tag, and its projections in the destination get the copied events as
-   * new ones.
+   * Lets a copy job for {@linkplain #withTypes some types} leave these tags in both stores. The
+   * copy job notes no offset for such a tag, and its projections in the destination get the copied
+   * events as new ones.
    */
   public CopySource withSplitTags(Collection<String> splitTags) {
     return with(new Choice(types(), Set.copyOf(splitTags)));

@@ -16,7 +16,8 @@ public record DeliveryName(String persistenceId, long number) {
   public DeliveryName {
     if (persistenceId.isEmpty() || number < 1) {
       throw new IllegalArgumentException(
-          "name an outbox message or a timer as the list does: by a persistence id and a number above 0");
+          "name an outbox message or a timer as the list does: by a persistence id and a number"
+              + " above 0");
     }
   }
 }

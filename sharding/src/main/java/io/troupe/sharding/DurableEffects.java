@@ -21,8 +21,8 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outbox messages, timers, calls and rows of {@link View}s that follow from an entity's events, and are
- * stored with them. A type that is started with durable effects also takes {@link
+ * The outbox messages, timers, calls and rows of {@link View}s that follow from an entity's events,
+ * and are stored with them. A type that is started with durable effects also takes {@link
  * ReplicatedSharding#entityRefOnce asks with a key}, and receives outbox messages.
  *
  * <pre>{@code
@@ -97,7 +97,10 @@ public final class DurableEffects<M, E, S> {
     this.rules = List.copyOf(rules);
   }
 
-  /** Returns the effects of a type that takes keys and receives outbox messages, and has none of its own. */
+  /**
+   * Returns the effects of a type that takes keys and receives outbox messages, and has none of its
+   * own.
+   */
   public static <M> DurableEffects<M, Void, Object> none(EntityTypeKey<M> type) {
     Objects.requireNonNull(type, "type");
     return new DurableEffects<>(
@@ -308,8 +311,8 @@ public final class DurableEffects<M, E, S> {
    * interceptors of Pekko need no such mark. In an actor that is no entity of a type with durable
    * effects, as in a unit test, this changes nothing.
    *
-   * <p>Your interceptor does not recognise a command that has a key, or that comes from an outbox message or a
-   * timer: it is in an envelope until the command handler gets it.
+   * <p>Your interceptor does not recognise a command that has a key, or that comes from an outbox
+   * message or a timer: it is in an envelope until the command handler gets it.
    */
   public static <M> Behavior<M> around(Behavior<M> persistent) {
     Objects.requireNonNull(persistent, "persistent");

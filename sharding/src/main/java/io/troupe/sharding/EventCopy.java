@@ -15,9 +15,9 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 
 /**
  * Copies the events of an application from its present journal to the replicated one, with their
- * sequence numbers, timestamps and metadata. A repeated copy job takes only the events that are new. So
- * the application can run during the first copy job, and must stop only for the last. Its entities must
- * not write on Troupe before the last copy job has ended.
+ * sequence numbers, timestamps and metadata. A repeated copy job takes only the events that are
+ * new. So the application can run during the first copy job, and must stop only for the last. Its
+ * entities must not write on Troupe before the last copy job has ended.
  *
  * <p>{@link ShardingAdmin#copyFrom} does the same work, and also copies snapshots, durable states
  * and the places of projections. This class reads the journal behind the read journal.
@@ -41,7 +41,8 @@ public final class EventCopy {
    * @param sends how many outbox messages were copied now
    * @param timers how many durable timers were copied now
    * @param keys how many idempotency keys were copied now
-   * @param warnings sentences that say which outbox messages, timers and keys were left out, and why
+   * @param warnings sentences that say which outbox messages, timers and keys were left out, and
+   *     why
    */
   public record Copied(
       long ids,

@@ -15,18 +15,20 @@ import java.util.stream.Collectors;
 
 /**
  * A way to correct entities of one type after a bad release, for {@link ShardingAdmin#planMend} and
- * {@link ShardingAdmin#mend}. No repair removes an event. The entities must have the persistence ids
- * {@code TYPE|id}. Immutable.
+ * {@link ShardingAdmin#mend}. No repair removes an event. The entities must have the persistence
+ * ids {@code TYPE|id}. Immutable.
  */
 public final class Mend {
   /**
    * The planned change of one entity. States are shown as text, and long ones only around their
    * first difference.
    *
-   * @param version stands for the repair, and for what the entity had stored at the time of the plan
+   * @param version stands for the repair, and for what the entity had stored at the time of the
+   *     plan
    * @param before the state that the entity recovers without the repair, or why it cannot recover
    * @param after the same with the repair
-   * @param notes what the repair drops, and the outbox messages and timers that it leaves as they are
+   * @param notes what the repair drops, and the outbox messages and timers that it leaves as they
+   *     are
    */
   public record Change(String id, String version, String before, String after, List<String> notes) {
     public Change {
@@ -173,14 +175,14 @@ public final class Mend {
   }
 
   /**
-   * Returns the same repair, with the events that an entity's earlier repairs have taken back. A plan
-   * asks for these if it needs them, and the repairs were made before release cf9f343ee. What the
-   * store knows itself stays as it is.
+   * Returns the same repair, with the events that an entity's earlier repairs have taken back. A
+   * plan asks for these if it needs them, and the repairs were made before release cf9f343ee. What
+   * the store knows itself stays as it is.
    *
-   * @param events one range for each repair of one entity, such as {@code 3,6-7}; or {@code none}, to
-   *     let all those events count again
-   * @throws IllegalArgumentException if the text has another form, or this repair goes neither to an
-   *     event nor to a backup
+   * @param events one range for each repair of one entity, such as {@code 3,6-7}; or {@code none},
+   *     to let all those events count again
+   * @throws IllegalArgumentException if the text has another form, or this repair goes neither to
+   *     an event nor to a backup
    */
   public Mend withTakenBack(String events) {
     Optional<MendList> told = Optional.of(MendList.parse(events));
@@ -198,16 +200,16 @@ public final class Mend {
                   from.keepsTimers());
           default ->
               throw new IllegalArgumentException(
-                  "only a repair to an event or from a backup needs the events that were taken back:"
-                      + " leave them out");
+                  "only a repair to an event or from a backup needs the events that were taken"
+                      + " back: leave them out");
         };
     return new Mend(type, informed, isEvenIfWritten);
   }
 
   /**
-   * Returns the same repair, which lets the timers and calls of the writes that it takes back go on.
-   * Without this, a repair to an event or from a backup refuses an entity while such a timer or call
-   * waits. Other repairs take no such write back.
+   * Returns the same repair, which lets the timers and calls of the writes that it takes back go
+   * on. Without this, a repair to an event or from a backup refuses an entity while such a timer or
+   * call waits. Other repairs take no such write back.
    */
   public Mend keepingTimers() {
     MendRequest keeping =
@@ -228,17 +230,17 @@ public final class Mend {
   }
 
   /**
-   * Brings back what an entity's last repair has replaced. Later events then apply to the old state,
-   * and later revisions of a durable state are lost.
+   * Brings back what an entity's last repair has replaced. Later events then apply to the old
+   * state, and later revisions of a durable state are lost.
    */
   public static Mend undo(String type) {
     return new Mend(type, new MendRequest.Undo());
   }
 
   /**
-   * Returns the same repair, which also goes on for an entity that has written since the plan. <b>The
-   * entity's state then loses writes that the plan has not shown.</b> {@link #dropSnapshots} loses
-   * no write, and always goes on.
+   * Returns the same repair, which also goes on for an entity that has written since the plan.
+   * <b>The entity's state then loses writes that the plan has not shown.</b> {@link #dropSnapshots}
+   * loses no write, and always goes on.
    */
   public Mend evenIfWritten() {
     return new Mend(type, request, true);

@@ -93,7 +93,9 @@ public record Migration(
     LEAVE_REFUSED_IDS,
     /** Cutover and rollback: go on although projections have not caught up. */
     LEAVE_PROJECTIONS,
-    /** Rollback: the outbox messages, timers and calls that wait never take effect in the database. */
+    /**
+     * Rollback: the outbox messages, timers and calls that wait never take effect in the database.
+     */
     LEAVE_SENDS_AND_TIMERS
   }
 

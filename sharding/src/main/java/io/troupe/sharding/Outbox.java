@@ -8,13 +8,14 @@ import scala.concurrent.duration.FiniteDuration;
 import scala.jdk.javaapi.DurationConverters;
 
 /**
- * Takes the outbox messages, timers and calls that follow from an event. They are stored in the event's own
- * write, so they exist exactly if the event does. See {@link DurableEffects}.
+ * Takes the outbox messages, timers and calls that follow from an event. They are stored in the
+ * event's own write, so they exist exactly if the event does. See {@link DurableEffects}.
  *
  * <p>Commands are stored by their Pekko serializers, and must stay readable as events must. A
  * command takes at most 64 KiB, a name or {@code TYPE|id} at most 1 KiB, and a write has at most
- * 1,000 outbox messages, calls and changes of timers. A request counts as a command. Beyond these limits, and
- * for a command without a serializer, the methods throw an {@link IllegalArgumentException}.
+ * 1,000 outbox messages, calls and changes of timers. A request counts as a command. Beyond these
+ * limits, and for a command without a serializer, the methods throw an {@link
+ * IllegalArgumentException}.
  *
  * @param <M> the commands of the entity that has written the event
  */
@@ -25,8 +26,9 @@ public interface Outbox<M> {
 
   /**
    * Sends a command to an entity whose type is started with {@link DurableEffects}. The command
-   * takes effect once, after all earlier outbox messages of this entity to that one. It is tried until its
-   * command handler persists or decides to persist nothing, through failovers and restarts.
+   * takes effect once, after all earlier outbox messages of this entity to that one. It is tried
+   * until its command handler persists or decides to persist nothing, through failovers and
+   * restarts.
    */
   <R> void send(EntityTypeKey<R> type, String entityId, R command);
 
@@ -67,9 +69,9 @@ public interface Outbox<M> {
    * Calls another system, with the function that {@link ReplicatedSharding#serve} has given. If
    * this type has an {@link DurableEffects#onResult} for the call, the entity gets one outcome.
    *
-   * <p>A write that a timer, an outbox message or a call has caused may have one such call of each kind. With
-   * a second, the command fails and nothing is written: {@linkplain #call(String, DurableCall,
-   * Object) name} those calls.
+   * <p>A write that a timer, an outbox message or a call has caused may have one such call of each
+   * kind. With a second, the command fails and nothing is written: {@linkplain #call(String,
+   * DurableCall, Object) name} those calls.
    */
   default <Q> void call(DurableCall<Q, ?> call, Q request) {
     throw new UnsupportedOperationException(getClass().getName() + " takes no calls");

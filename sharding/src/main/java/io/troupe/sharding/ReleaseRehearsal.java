@@ -210,8 +210,8 @@ public final class ReleaseRehearsal {
   }
 
   /**
-   * Leaves out a type that the release has removed, or that cannot be rehearsed. Outbox messages and timers
-   * that wait for its entities are still findings.
+   * Leaves out a type that the release has removed, or that cannot be rehearsed. Outbox messages
+   * and timers that wait for its entities are still findings.
    */
   public ReleaseRehearsal withoutType(String type) {
     return withoutPrefix(Objects.requireNonNull(type, "type") + "|");

@@ -77,8 +77,8 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
   }
 
   /**
-   * Starts a type of entity that takes {@link #entityRefOnce asks with a key}, and has the outbox messages
-   * and timers of its effects. Otherwise as {@link #init(Entity)}.
+   * Starts a type of entity that takes {@link #entityRefOnce asks with a key}, and has the outbox
+   * messages and timers of its effects. Otherwise as {@link #init(Entity)}.
    *
    * @throws IllegalArgumentException if the effects are of another type, or if this type was
    *     started without effects before

@@ -43,13 +43,13 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
  * #recover}. Thread-safe; results complete on internal threads, which must not be blocked.
  *
  * <p>A change ends with an {@link AdminResult} and never with an exception. It is done when it is
- * decided; the replicas move afterwards, and shows in the {@link #status}. A change waits up
- * to 30 seconds for this node to learn the placement.
+ * decided; the replicas move afterwards, and shows in the {@link #status}. A change waits up to 30
+ * seconds for this node to learn the placement.
  *
  * <p>The cluster takes one backup at a time. A node runs one restore at a time, one repair, and one
- * export, import or copy job. A further call of these is refused; all other changes run side by side.
- * When the ActorSystem has terminated, changes without a result are unknown, and later calls are
- * refused. {@link Progress} says how its consumers are called.
+ * export, import or copy job. A further call of these is refused; all other changes run side by
+ * side. When the ActorSystem has terminated, changes without a result are unknown, and later calls
+ * are refused. {@link Progress} says how its consumers are called.
  *
  * <p>Each call that changes something or reads users' data is in the audit trail: the logger {@code
  * io.troupe.audit}, at INFO.
@@ -114,13 +114,15 @@ public final class ShardingAdmin implements Extension {
   /**
    * Bootstraps a cluster with an empty store, on servers, or on laptops with {@code
    * troupe.sharding.bootstrap = command}. Call it once in the life of a cluster, on any node,
-   * because an operator has said so. An application that calls it at each start would bootstrap an empty store after a loss of its volumes.
+   * because an operator has said so. An application that calls it at each start would bootstrap an
+   * empty store after a loss of its volumes.
    *
    * <p>Refused if any node has a store, and if a bootstrap node has other settings. Also refused if
-   * a bootstrap node, a seed node or a contact point does not answer within 15 seconds. Of two calls
-   * at once, one is refused.
+   * a bootstrap node, a seed node or a contact point does not answer within 15 seconds. Of two
+   * calls at once, one is refused.
    *
-   * <p>It also lets the bootstrap nodes {@linkplain io.troupe.actors.Troupe#init bootstrap the application's groups}. In a store that exists, it does that for this node, if the application
+   * <p>It also lets the bootstrap nodes {@linkplain io.troupe.actors.Troupe#init bootstrap the
+   * application's groups}. In a store that exists, it does that for this node, if the application
    * has started groups here that this node may not bootstrap.
    *
    * <p>With {@code troupe.sharding.switch.replaces}, it also opens a store that is closed and
@@ -206,7 +208,8 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Lets a node count again that has voted with a stale disk before another node could detect that. <b>The store goes on without the writes that the stale disk has made it forget.</b> Replicas
+   * Lets a node count again that has voted with a stale disk before another node could detect that.
+   * <b>The store goes on without the writes that the stale disk has made it forget.</b> Replicas
    * that were set aside stay so. Refused while a node of the store is away, and unless {@link
    * #health} names such a disk.
    *
@@ -217,10 +220,10 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Rejects a stale or cloned disk, and takes back the replicas that this node has set
-   * aside for it. They run again from this node's next start. <b>The store goes on without the
-   * writes that were made on the side of that disk.</b> Refused while a node of that side is reachable,
-   * after {@link #admitOldCopy}, and if this node knows of no such disk.
+   * Rejects a stale or cloned disk, and takes back the replicas that this node has set aside for
+   * it. They run again from this node's next start. <b>The store goes on without the writes that
+   * were made on the side of that disk.</b> Refused while a node of that side is reachable, after
+   * {@link #admitOldCopy}, and if this node knows of no such disk.
    *
    * @return the placement at the time of the decision
    */
@@ -318,8 +321,9 @@ public final class ShardingAdmin implements Extension {
    * replicas on this node, first that of the ring group and then those of shards, and tries for up
    * to 30 seconds in each of the two steps. The first survivor in the list that holds a group
    * continues it alone. The other survivors delete their replicas once that one serves the group,
-   * and get the state from it. Groups that have a majority among the survivors stay as they are; a survivor with a stale disk does not count in it. Shards without a survivor stay
-   * {@linkplain Health#unavailable unavailable}.
+   * and get the state from it. Groups that have a majority among the survivors stay as they are; a
+   * survivor with a stale disk does not count in it. Shards without a survivor stay {@linkplain
+   * Health#unavailable unavailable}.
    *
    * @param survivors all nodes that are left, the one with the newest {@linkplain
    *     ShardingStatus#replicas replicas} first. Refused unless all of them run, and no other node
@@ -351,7 +355,8 @@ public final class ShardingAdmin implements Extension {
    * Copies the plugins that {@code troupe.sharding.switch.replaces} names into the closed store,
    * which then follows them. The old cluster may serve meanwhile. Done when the history is copied.
    * Refused if the source is empty or cannot be reached, and if the store has other data. With
-   * {@code troupe.sharding.bootstrap = command}, it bootstraps the cluster in the place of {@link #init}.
+   * {@code troupe.sharding.bootstrap = command}, it bootstraps the cluster in the place of {@link
+   * #init}.
    */
   public CompletionStage<AdminResult<Migration>> startMigration(Consumer<Progress> progress) {
     return startMigration(List.of(), Set.of(), progress);
@@ -456,7 +461,8 @@ public final class ShardingAdmin implements Extension {
   /**
    * Writes all events, snapshots, durable states, remembered entities, outbox messages, timers and
    * idempotency keys, as they are at one moment, into a file of JSON Lines on this node. The file
-   * exists only once it is complete. Refused if it exists already. A node runs one export, import or copy job at a time.
+   * exists only once it is complete. Refused if it exists already. A node runs one export, import
+   * or copy job at a time.
    */
   public CompletionStage<AdminResult<Copied>> export(Path file, Consumer<Progress> progress) {
     Objects.requireNonNull(file, "file");
@@ -465,8 +471,8 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * {@linkplain #export(Path, Consumer) Exports} the entities of one type: the persistence ids that
-   * begin with it and {@code |}. Refused if there are none. An outbox message that waits for a receiver
-   * outside the export is left out, and its sender is listed in {@link Copied#refused}.
+   * begin with it and {@code |}. Refused if there are none. An outbox message that waits for a
+   * receiver outside the export is left out, and its sender is listed in {@link Copied#refused}.
    */
   public CompletionStage<AdminResult<Copied>> export(
       Path file, String type, Consumer<Progress> progress) {
@@ -500,9 +506,9 @@ public final class ShardingAdmin implements Extension {
   /**
    * Writes tables for tools such as DuckDB into a new directory on this node: for each type, its
    * events and the present state of each entity as plain JSON Lines, all of one moment. This node
-   * must have started the types, as it recovers a separate instance of each entity. A value that cannot be read
-   * leaves a {@linkplain ExportedTables#gaps gap}. The directory exists only once it is complete,
-   * and cannot be imported.
+   * must have started the types, as it recovers a separate instance of each entity. A value that
+   * cannot be read leaves a {@linkplain ExportedTables#gaps gap}. The directory exists only once it
+   * is complete, and cannot be imported.
    */
   public CompletionStage<AdminResult<ExportedTables>> exportTables(
       Path directory, Consumer<Progress> progress) {
@@ -548,12 +554,12 @@ public final class ShardingAdmin implements Extension {
    * Adds the content of an exported file on this node to the store. Refused, before anything is
    * written, if a line is wrong. Nothing is overwritten: an id that has other data in the store
    * keeps it, and is listed in {@link Copied#refused}. A repeated call adds what is missing. Send
-   * the entities of the file no messages until it is done. The outbox messages and timers of the file are
-   * delivered only once all entities are written. The ids that this store has {@linkplain #erase
-   * erased} are left out.
+   * the entities of the file no messages until it is done. The outbox messages and timers of the
+   * file are delivered only once all entities are written. The ids that this store has {@linkplain
+   * #erase erased} are left out.
    *
-   * <p>A file with outbox messages, timers or calls is refused, unless this admin is {@link #pausingCalls} or
-   * {@link #allowingCalls}.
+   * <p>A file with outbox messages, timers or calls is refused, unless this admin is {@link
+   * #pausingCalls} or {@link #allowingCalls}.
    */
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
     Objects.requireNonNull(file, "file");
@@ -592,7 +598,8 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Returns, for each tag, the offset of its last event in another journal at the end of the last copy job from or to that journal. A projection that had caught up here goes on from this offset
+   * Returns, for each tag, the offset of its last event in another journal at the end of the last
+   * copy job from or to that journal. A projection that had caught up here goes on from this offset
    * there. The map is empty if there was no such copy job, or if that journal has no query by tag.
    *
    * @param journal a plugin id, such as {@code jdbc-journal}
@@ -602,9 +609,10 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Returns the offset of this store from which a projection by slices goes on after a migration or a copy job from the tables of {@code pekko-persistence-r2dbc}. The stage fails with an {@code
-   * IllegalArgumentException} if the projection had not caught up, or if neither has brought
-   * events of the type.
+   * Returns the offset of this store from which a projection by slices goes on after a migration or
+   * a copy job from the tables of {@code pekko-persistence-r2dbc}. The stage fails with an {@code
+   * IllegalArgumentException} if the projection had not caught up, or if neither has brought events
+   * of the type.
    *
    * @param minSlice inclusive, as {@code maxSlice} is
    * @param reached the projection's last offset in the other journal
@@ -625,7 +633,8 @@ public final class ShardingAdmin implements Extension {
    * events are counted; those that differ are listed in {@link Copied#refused}. A repeated call
    * copies what is new.
    *
-   * <p>Other plugins cannot hold outbox messages, timers and idempotency keys. The copy job is refused while an outbox message or a timer waits, and {@link Copied#warnings} counts the keys.
+   * <p>Other plugins cannot hold outbox messages, timers and idempotency keys. The copy job is
+   * refused while an outbox message or a timer waits, and {@link Copied#warnings} counts the keys.
    *
    * @param journal a plugin id, such as {@code jdbc-journal}
    * @param snapshotStore a plugin id, such as {@code jdbc-snapshot-store}
@@ -642,8 +651,8 @@ public final class ShardingAdmin implements Extension {
   /**
    * {@linkplain #copyTo(Optional, Optional, Optional, Consumer) Copies} the store.
    *
-   * @param leaveSendsAndTimers whether to copy although outbox messages or timers wait. They stay in
-   *     this store, and {@link Copied#warnings} counts them
+   * @param leaveSendsAndTimers whether to copy although outbox messages or timers wait. They stay
+   *     in this store, and {@link Copied#warnings} counts them
    */
   public CompletionStage<AdminResult<Copied>> copyTo(
       Optional<String> journal,
@@ -721,12 +730,12 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Carries out a {@linkplain #planMend plan}, while all other entities run. Each entity is repaired
-   * wholly or not at all, and its shard saves what is replaced for {@link Mend#undo}. Its actor is
-   * passivated, and its messages wait for up to ten seconds. An entity that would lose a write
-   * since the plan is listed in {@link Mend.Result#refused}, but see {@link Mend#evenIfWritten}. A
-   * repeat, also on another node, leaves the entities alone whose last repair was this one, if they
-   * recover.
+   * Carries out a {@linkplain #planMend plan}, while all other entities run. Each entity is
+   * repaired wholly or not at all, and its shard saves what is replaced for {@link Mend#undo}. Its
+   * actor is passivated, and its messages wait for up to ten seconds. An entity that would lose a
+   * write since the plan is listed in {@link Mend.Result#refused}, but see {@link
+   * Mend#evenIfWritten}. A repeat, also on another node, leaves the entities alone whose last
+   * repair was this one, if they recover.
    *
    * @param versions all or some of {@link Mend.Plan#versions}
    */
@@ -744,10 +753,11 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Finds the entities of a type that cannot recover with this node's release, whether they run or
-   * not. It recovers separate instances of their behaviors, which run their {@code setup} but get no command
-   * and no signal. Changes nothing. Only persistence ids {@code TYPE|id} are tried. If none is
-   * stored, the behavior of a sample id must show that the type stores its entities so. Otherwise
-   * the search is refused, as it is for classic actors, and while this node runs another search.
+   * not. It recovers separate instances of their behaviors, which run their {@code setup} but get
+   * no command and no signal. Changes nothing. Only persistence ids {@code TYPE|id} are tried. If
+   * none is stored, the behavior of a sample id must show that the type stores its entities so.
+   * Otherwise the search is refused, as it is for classic actors, and while this node runs another
+   * search.
    *
    * @param after empty, or a {@link Mend.Findings#next}
    */
@@ -776,13 +786,15 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Deletes an outbox message or a timer that waits, so that it is not tried again. The outbox messages behind a dropped
-   * one go on. Refused if the entity has none with this number, as after an earlier drop.
+   * Deletes an outbox message or a timer that waits, so that it is not tried again. The outbox
+   * messages behind a dropped one go on. Refused if the entity has none with this number, as after
+   * an earlier drop.
    *
-   * <p><b>A dropped outbox message may still take effect</b>, once, if it is on its way or in the receiver's
-   * stash; it may then come after later outbox messages. It may also have taken effect just before. A dropped
-   * timer stores nothing. If its command is on its way or stashed, the command handler may still
-   * get it; the write is then refused, which stops the entity as any failed write does.
+   * <p><b>A dropped outbox message may still take effect</b>, once, if it is on its way or in the
+   * receiver's stash; it may then come after later outbox messages. It may also have taken effect
+   * just before. A dropped timer stores nothing. If its command is on its way or stashed, the
+   * command handler may still get it; the write is then refused, which stops the entity as any
+   * failed write does.
    *
    * @param type of the sender, or of the entity that has the timer
    * @param number as {@code troupe entity} and {@code troupe deliveries} show it, or a {@link
@@ -795,9 +807,9 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Does the same as {@link #dropDelivery} for each of up to {@link #MAX_DROPS} outbox messages and timers,
-   * such as those that {@code troupe deliveries} lists. Refused if none of them waits. If the
-   * outcome is unknown, any of them may have been dropped, and a repeat does no harm.
+   * Does the same as {@link #dropDelivery} for each of up to {@link #MAX_DROPS} outbox messages and
+   * timers, such as those that {@code troupe deliveries} lists. Refused if none of them waits. If
+   * the outcome is unknown, any of them may have been dropped, and a repeat does no harm.
    *
    * @return those that this call has dropped. The others were not waiting
    */
@@ -850,7 +862,8 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Returns an admin whose {@link #importFrom} pauses nothing, so that the calls of the file are
-   * made, and those that its outbox messages and timers cause. Its other methods are those of this admin.
+   * made, and those that its outbox messages and timers cause. Its other methods are those of this
+   * admin.
    */
   public ShardingAdmin allowingCalls() {
     return new ShardingAdmin(this, ImportedCalls.ALLOWED);

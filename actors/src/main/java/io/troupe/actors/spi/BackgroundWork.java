@@ -13,8 +13,8 @@ public enum BackgroundWork {
   /** The start of a few remembered entities. */
   REMEMBERED_ENTITIES,
   /**
-   * A few timers that are overdue or part of a flood, and retries of outbox messages and timers that keep
-   * failing.
+   * A few timers that are overdue or part of a flood, and retries of outbox messages and timers
+   * that keep failing.
    */
   DELIVERIES,
   /** A page of a backup or an export, or a few entities for exported tables. */

@@ -12,7 +12,9 @@ public enum Feature {
   /** The ring group keeps the key of the audit trail, and backups carry it. */
   AUDIT_KEY,
 
-  /** In a new chain of timers, outbox messages and calls, a key follows from names, not from places. */
+  /**
+   * In a new chain of timers, outbox messages and calls, a key follows from names, not from places.
+   */
   KEYS_BY_NAME,
 
   /** The store keeps deleted events for projections, and notes which projections use event keys. */

@@ -73,9 +73,9 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   void beforeHandOver(LeaderUser user);
 
   /**
-   * Asks this node's replica, if it leads, to transfer leadership to {@code target}. Nothing changes unless
-   * that node answers and has the whole log, so call it repeatedly. An offer to this node itself
-   * has it stand at once if the group is new, and changes nothing otherwise.
+   * Asks this node's replica, if it leads, to transfer leadership to {@code target}. Nothing
+   * changes unless that node answers and has the whole log, so call it repeatedly. An offer to this
+   * node itself has it stand at once if the group is new, and changes nothing otherwise.
    */
   void offerLeadership(NodeId target);
 
@@ -86,8 +86,8 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   default void askForLeaderAt(NodeId node) {}
 
   /**
-   * Names the nodes that should follow this one in a leadership transfer without a target, as at a shutdown.
-   * If none of them is a voter with nearly the whole log, any voter follows.
+   * Names the nodes that should follow this one in a leadership transfer without a target, as at a
+   * shutdown. If none of them is a voter with nearly the whole log, any voter follows.
    *
    * @param successors is called on a thread of consensus, so it must be short and must not block
    */

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /**
- * A node's knowledge of nodes that were started on stale disks, and could
- * not simply be treated as lost disks. Implemented by Troupe only. Thread-safe; nothing blocks.
+ * A node's knowledge of nodes that were started on stale disks, and could not simply be treated as
+ * lost disks. Implemented by Troupe only. Thread-safe; nothing blocks.
  */
 public interface OldCopies {
   /** A line for health about a node. */
@@ -40,8 +40,8 @@ public interface OldCopies {
   boolean accept(NodeId node);
 
   /**
-   * Decides against the stale disks that this node has detected. The replicas that are set aside run
-   * again from this node's next start. If the stale disk returns, they are set aside again.
+   * Decides against the stale disks that this node has detected. The replicas that are set aside
+   * run again from this node's next start. If the stale disk returns, they are set aside again.
    *
    * @return why nothing was changed; or empty, once the decision is durable
    */

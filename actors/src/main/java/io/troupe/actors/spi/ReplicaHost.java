@@ -101,7 +101,10 @@ public interface ReplicaHost {
   /** Says for whom logs may be kept. Logs that have more are shortened soon. Does not block. */
   default void setLogRoom(LogRoom room) {}
 
-  /** Returns what remains of the snapshot transfers that this node receives; empty if none has lasted seconds. */
+  /**
+   * Returns what remains of the snapshot transfers that this node receives; empty if none has
+   * lasted seconds.
+   */
   default Optional<CopyProgress> copyProgress() {
     return Optional.empty();
   }
@@ -183,23 +186,23 @@ public interface ReplicaHost {
   Map<NodeId, String> reachablePeers();
 
   /**
-   * Starts a replica that may bootstrap a new group together with the other voters. A replica that has
-   * a log goes by the members in that log.
+   * Starts a replica that may bootstrap a new group together with the other voters. A replica that
+   * has a log goes by the members in that log.
    */
   <C, Q, R> HostedGroup<C, Q, R> start(
       ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> firstVoters);
 
   /**
-   * Starts a replica of a group that was bootstrapped with these voters. It differs from one that is
-   * {@linkplain #start started} only if it is empty: it then does not help to bootstrap the group
-   * again.
+   * Starts a replica of a group that was bootstrapped with these voters. It differs from one that
+   * is {@linkplain #start started} only if it is empty: it then does not help to bootstrap the
+   * group again.
    */
   <C, Q, R> HostedGroup<C, Q, R> resume(
       ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> firstVoters);
 
   /**
-   * Starts a replica of a group that exists already. It never bootstraps a new group, and votes only
-   * once the group has made it a member.
+   * Starts a replica of a group that exists already. It never bootstraps a new group, and votes
+   * only once the group has made it a member.
    *
    * @param members nodes to ask for the group; they may include this one
    */

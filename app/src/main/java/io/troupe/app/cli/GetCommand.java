@@ -48,7 +48,8 @@ final class GetCommand implements Callable<Integer> {
       names = "--max-age",
       paramLabel = "SECONDS",
       description =
-          "A weak read, which may miss the writes of so many seconds. A node that knows its replica to be that recent answers alone, also without a majority.")
+          "A weak read, which may miss the writes of so many seconds. A node that knows its replica"
+              + " to be that recent answers alone, also without a majority.")
   private int maxAge;
 
   @Parameters(paramLabel = "KEY", description = "1 to 256 characters.")

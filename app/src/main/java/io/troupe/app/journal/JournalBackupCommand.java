@@ -20,9 +20,10 @@ import picocli.CommandLine.Spec;
     description = {
       "Copy a journal, also while a process writes to it.",
       "",
-      "The process is not disturbed. The backup holds all events that were acknowledged when the command started. It appears when it is complete, and is verified unless told otherwise. On the"
-          + " same file system most files are hard links: to survive a failure of the disk, copy"
-          + " the backup to another one.",
+      "The process is not disturbed. The backup holds all events that were acknowledged when the"
+          + " command started. It appears when it is complete, and is verified unless told"
+          + " otherwise. On the same file system most files are hard links: to survive a failure of"
+          + " the disk, copy the backup to another one.",
       "",
       "Snapshots are not part of it: copy their directory afterwards."
     })
@@ -32,7 +33,9 @@ final class JournalBackupCommand implements Callable<Integer> {
   @Parameters(paramLabel = "DIR", description = "The journal's directory.")
   private Path directory = Path.of("");
 
-  @Parameters(paramLabel = "NEW-DIR", description = "The backup's directory; must not exist, or be empty.")
+  @Parameters(
+      paramLabel = "NEW-DIR",
+      description = "The backup's directory; must not exist, or be empty.")
   private Path copy = Path.of("");
 
   @Option(names = "--no-verify", description = "Do not read the backup once more.")

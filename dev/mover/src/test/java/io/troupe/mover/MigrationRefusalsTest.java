@@ -78,7 +78,7 @@ class MigrationRefusalsTest {
         assertThat(next.cents("anna")).isZero();
         assertThat(refusal(next.admin().init())).contains("has a store already");
         assertThat(refusal(next.admin().startMigration(progress -> {})))
-            .contains("has begun without a migration");
+            .contains("was bootstrapped without a migration");
       }
       try (ShopNode next = ShopNode.switched(url, data.resolve("moved-" + bootstrap), keys)) {
         Shop.startCarts(next.system());

@@ -148,7 +148,7 @@ class ReplacedPluginsTest {
     try (ShopNode node = ShopNode.onTroupe(url, data)) {
       assertThat(node.cents("anna")).as("a store in use takes the key").isEqualTo(5);
       assertThat(refusal(node.admin().startMigration(progress -> {})))
-          .contains("has begun without a migration");
+          .contains("was bootstrapped without a migration");
     }
   }
 }

@@ -173,7 +173,8 @@ public final class JournalFiles implements AutoCloseable {
    * this was called, and may hold later ones. The directory gets its name when it is complete;
    * until then it is called {@code TARGET.backing-up}.
    *
-   * <p>On the same file system the tables are hard-linked, which takes neither time nor space; but such a backup does not survive a failure of that disk. The backup has an identity of its own.
+   * <p>On the same file system the tables are hard-linked, which takes neither time nor space; but
+   * such a backup does not survive a failure of that disk. The backup has an identity of its own.
    *
    * @return how many bytes the files of the backup have
    * @throws DataDirectoryException if there is no journal, or the target is not empty or lies in it

@@ -113,7 +113,7 @@ final class Candidate implements RaftRole {
 
   /** Starts an election because {@code leader} handed over (diss. §3.10). */
   static RaftRole onTransfer(RaftContext context, NodeId leader, long nowNanos) {
-    context.because("the leader transferred leadership");
+    context.because("the leader handed over");
     return vote(context, leader, nowNanos);
   }
 

@@ -122,8 +122,8 @@ public sealed interface Output {
   record MembersCommitted(long index, Members members) implements Output {}
 
   /**
-   * {@code node} has a group of the same name that was bootstrapped separately. The two do not hear each
-   * other. Emitted once for each such node.
+   * {@code node} has a group of the same name that was bootstrapped separately. The two do not hear
+   * each other. Emitted once for each such node.
    */
   record OtherGroup(NodeId node) implements Output {}
 

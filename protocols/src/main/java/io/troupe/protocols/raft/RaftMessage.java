@@ -185,7 +185,9 @@ public sealed interface RaftMessage {
     }
   }
 
-  /** The leader transfers leadership, and the receiver must start an election at once (diss. §3.10). */
+  /**
+   * The leader transfers leadership, and the receiver must start an election at once (diss. §3.10).
+   */
   record TimeoutNow(long term) implements RaftMessage {}
 
   /**

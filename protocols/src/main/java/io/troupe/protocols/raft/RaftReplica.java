@@ -50,8 +50,9 @@ public final class RaftReplica {
    * Creates a replica as its journal left it.
    *
    * @param configured the group's first members, which count until its log names any
-   * @param mayBegin whether this replica may help to bootstrap the group, if its log is empty. It must
-   *     not if the group is bootstrapped, and this is a new disk in the place of one that was lost
+   * @param mayBegin whether this replica may help to bootstrap the group, if its log is empty. It
+   *     must not if the group is bootstrapped, and this is a new disk in the place of one that was
+   *     lost
    * @param state the fold of the journal's events; a fresh one for a replica that never ran
    * @param promises what leases stand on; {@link Promises#NONE} for a group without leases
    * @throws IllegalStateException if the journal lacks its beginning
@@ -78,8 +79,8 @@ public final class RaftReplica {
   }
 
   /**
-   * Has this replica ask {@code permit} before it calls the election that bootstraps the group. It asks
-   * again after each election timeout, and votes for another member without the permit.
+   * Has this replica ask {@code permit} before it calls the election that bootstraps the group. It
+   * asks again after each election timeout, and votes for another member without the permit.
    */
   public void beginOnlyWith(BooleanSupplier permit) {
     context.membership.beginPermit = permit;
@@ -204,8 +205,9 @@ public final class RaftReplica {
 
   /**
    * Returns until when this replica is certain to be the only leader, on its own clock; in the past
-   * if it is not certain now. Only what this replica does itself ends that earlier: it transfers leadership, or changes the members. Needs clocks that neither leap nor differ by more than a tenth in
-   * speed.
+   * if it is not certain now. Only what this replica does itself ends that earlier: it transfers
+   * leadership, or changes the members. Needs clocks that neither leap nor differ by more than a
+   * tenth in speed.
    */
   public long leaseUntilNanos(long nowNanos) {
     return role instanceof Leader leader ? leader.leaseUntilNanos(nowNanos) : Long.MIN_VALUE;
@@ -300,8 +302,8 @@ public final class RaftReplica {
   }
 
   /**
-   * Returns the first members that have not agreed to bootstrap the group, as this replica asked them;
-   * empty if the group is bootstrapped, or this replica does not ask.
+   * Returns the first members that have not agreed to bootstrap the group, as this replica asked
+   * them; empty if the group is bootstrapped, or this replica does not ask.
    */
   public List<NodeId> missingToBegin() {
     boolean asks = context.log().last().index() == 0 && role instanceof Candidate;

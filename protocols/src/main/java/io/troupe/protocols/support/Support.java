@@ -3,8 +3,8 @@ package io.troupe.protocols.support;
 /**
  * The support between this node and a life of another one, as this node knows it. Each sends the
  * other a {@link Beat} every so often. Support lasts for a fixed time. What is given counts from
- * when the heartbeat arrived that asked for it, what is received from when the own heartbeat was sent, and a
- * fifth less: so clocks may differ by a tenth in speed.
+ * when the heartbeat arrived that asked for it, what is received from when the own heartbeat was
+ * sent, and a fifth less: so clocks may differ by a tenth in speed.
  *
  * <p>Support has a number. When it has ended, it is given again under the next one, so that nobody
  * takes the new support for the old.
@@ -52,7 +52,9 @@ public final class Support {
     return new Beat(count, heard, givenNumber);
   }
 
-  /** Takes the other node's heartbeat. One that is older than another which came before is ignored. */
+  /**
+   * Takes the other node's heartbeat. One that is older than another which came before is ignored.
+   */
   public void onBeat(Beat beat, long nowNanos) {
     onBeat(beat, durationNanos, durationNanos / USUAL_BEATS, nowNanos);
   }

@@ -3,8 +3,8 @@ package io.troupe.protocols.support;
 import java.time.Duration;
 
 /**
- * The time between two {@link Beat}s, and the time for which the support for a heartbeat lasts. The unit
- * is that of the wire, so that two nodes compute with the same numbers.
+ * The time between two {@link Beat}s, and the time for which the support for a heartbeat lasts. The
+ * unit is that of the wire, so that two nodes compute with the same numbers.
  */
 public record SupportTiming(int beatMillis, int leaseMillis) {
   /** The timing of a node that announces none. Release 2c5f7b03 and earlier have no other. */
@@ -13,7 +13,11 @@ public record SupportTiming(int beatMillis, int leaseMillis) {
   public SupportTiming {
     if (beatMillis < 1 || leaseMillis < 1) {
       throw new IllegalArgumentException(
-          "invalid timing: a heartbeat interval of " + beatMillis + " ms, a lease of " + leaseMillis + " ms");
+          "invalid timing: a heartbeat interval of "
+              + beatMillis
+              + " ms, a lease of "
+              + leaseMillis
+              + " ms");
     }
   }
 

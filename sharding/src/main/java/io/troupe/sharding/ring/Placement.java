@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
  * @param moved the shards that have ever been on other nodes
  * @param isCurrent whether the ring group has answered this node since it started. If not, this
  *     comes from the node's own disk and may be old
- * @param refilled the nodes whose state was damaged and is being rebuilt from other nodes, in the order
- *     in which they reported it
+ * @param refilled the nodes whose state was damaged and is being rebuilt from other nodes, in the
+ *     order in which they reported it
  * @param replicas how many replicas a shard shall have. The table differs while that number
  *     changes, and while there are fewer members
  */

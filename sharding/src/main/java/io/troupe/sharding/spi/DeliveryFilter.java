@@ -4,8 +4,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Chooses outbox messages, timers and calls for {@link StuckDeliveries}. Each must meet all conditions that
- * are present. The entity that has a timer or a call counts as its sender and as its receiver.
+ * Chooses outbox messages, timers and calls for {@link StuckDeliveries}. Each must meet all
+ * conditions that are present. The entity that has a timer or a call counts as its sender and as
+ * its receiver.
  *
  * @param type the name of the receiver's type
  * @param receiver a persistence id, which is {@code TYPE|id}

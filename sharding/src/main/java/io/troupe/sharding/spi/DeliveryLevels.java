@@ -11,13 +11,14 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The outbox messages, timers and calls that wait in the shards that one node leads. The counts of all nodes
- * add up to those of the store, except for shards that are between two leaders.
+ * The outbox messages, timers and calls that wait in the shards that one node leads. The counts of
+ * all nodes add up to those of the store, except for shards that are between two leaders.
  *
  * @param timers also those that are not due yet
  * @param failing the outbox messages, timers and calls whose last attempt has failed
  * @param oldestDueAge how long the oldest of them has been due, by this node's clock; zero if none
- *     is due. An outbox message and a call are due from their writes on, but a paused call does not count
+ *     is due. An outbox message and a call are due from their writes on, but a paused call does not
+ *     count
  * @param calls by kind: those that this node serves, that wait, or that a pause names
  */
 public record DeliveryLevels(

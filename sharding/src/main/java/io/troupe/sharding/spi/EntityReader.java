@@ -77,7 +77,8 @@ public final class EntityReader {
   public record StoredPage(List<Stored> items, OptionalLong next) {}
 
   /**
-   * A page of outbox messages and timers. It may have fewer than were asked for, and still not be the last.
+   * A page of outbox messages and timers. It may have fewer than were asked for, and still not be
+   * the last.
    *
    * @param next names the place at which the next page begins, with characters that are safe in a
    *     URL; empty on the last
@@ -212,8 +213,8 @@ public final class EntityReader {
   }
 
   /**
-   * Returns up to {@code limit} of the entity's outbox messages and timers that wait: first the outbox messages, by
-   * receiver and in their order, and then the timers.
+   * Returns up to {@code limit} of the entity's outbox messages and timers that wait: first the
+   * outbox messages, by receiver and in their order, and then the timers.
    *
    * @param from a {@link DeliveryPage#next}; empty for the first page
    * @throws IllegalArgumentException if {@code from} is no such text

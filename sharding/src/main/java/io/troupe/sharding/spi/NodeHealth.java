@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param replicas how many it shall have, of shards and the ring group; without those that are
  *     moving to it
- * @param notCounting how many of these the groups cannot rely on: away, stopped, lost, being rebuilt, or seconds behind
+ * @param notCounting how many of these the groups cannot rely on: away, stopped, lost, being
+ *     rebuilt, or seconds behind
  * @param lagEntries the most committed entries that one of its replicas lacks
  * @param freeBytes of the file system of its data directory
  * @param totalBytes the size of that; 0 if it is not known

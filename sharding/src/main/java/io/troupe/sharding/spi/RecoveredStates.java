@@ -15,8 +15,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers separate instances of entities with the application's present code, which neither starts nor
- * disturbs the entities. Results come within ten seconds, on internal threads. Thread-safe.
+ * Recovers separate instances of entities with the application's present code, which neither starts
+ * nor disturbs the entities. Results come within ten seconds, on internal threads. Thread-safe.
  */
 public final class RecoveredStates {
   private static final Duration LIMIT = Duration.ofSeconds(10);

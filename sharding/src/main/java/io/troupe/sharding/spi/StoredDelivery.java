@@ -10,15 +10,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An outbox message or a timer that waits. A call is a timer, whose name is its key unless it was given one.
+ * An outbox message or a timer that waits. A call is a timer, whose name is its key unless it was
+ * given one.
  *
  * @param persistenceId of the sender, or of the entity that has the timer
  * @param number no other outbox message or timer of the store has it
  * @param receiver the persistence id to which an outbox message goes; empty for a timer
  * @param timer the name of a timer; empty for an outbox message
  * @param due the time of an outbox message's write, or the time for which a timer is set
- * @param failures the number of attempts that have failed. An outbox message is not attempted while an earlier
- *     one of its sender to its receiver waits
+ * @param failures the number of attempts that have failed. An outbox message is not attempted while
+ *     an earlier one of its sender to its receiver waits
  * @param nextAttempt empty unless an attempt has failed, as {@code lastFailure} is
  * @param command with this number, and {@code due} as its timestamp. Of a call: its request, or the
  *     command of its outcome

@@ -9,9 +9,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /**
- * A page of the outbox messages and timers of the whole store that have failed, or have been due for longer
- * than {@code troupe.sharding.entities.overdue-after}, and of the paused calls. Outbox messages that wait
- * behind an earlier one of their sender to their receiver are left out.
+ * A page of the outbox messages and timers of the whole store that have failed, or have been due
+ * for longer than {@code troupe.sharding.entities.overdue-after}, and of the paused calls. Outbox
+ * messages that wait behind an earlier one of their sender to their receiver are left out.
  *
  * @param items the oldest first
  * @param hasMore whether the shards that have answered may have further ones

@@ -33,8 +33,8 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link DurableEffects} of one entity on the test's thread, and keeps their outbox messages, timers
- * and calls. It starts no actor, and its time passes only by {@link #timePasses}.
+ * Runs the {@link DurableEffects} of one entity on the test's thread, and keeps their outbox
+ * messages, timers and calls. It starts no actor, and its time passes only by {@link #timePasses}.
  *
  * <p>The limits of {@link Outbox} apply, and each command is serialized and deserialized. Take the
  * events from Pekko's {@code EventSourcedBehaviorTestKit}, or write them down. Not thread-safe.
@@ -114,11 +114,13 @@ public final class DurableEffectsTestKit<M, E, S> {
   }
 
   /**
-   * Keeps the outbox messages, timers and calls of a write with one event. If this throws, nothing is kept.
+   * Keeps the outbox messages, timers and calls of a write with one event. If this throws, nothing
+   * is kept.
    *
    * @param state the state after the event
    * @param event for a durable state, the command that has persisted or deleted the state
-   * @throws IllegalArgumentException if an outbox message or a timer could not be stored or read back
+   * @throws IllegalArgumentException if an outbox message or a timer could not be stored or read
+   *     back
    */
   public void persist(S state, E event) {
     persistAll(state, List.of(event), (same, any) -> same);
@@ -199,8 +201,8 @@ public final class DurableEffectsTestKit<M, E, S> {
       return codec.deserialize(command);
     } catch (Exception e) { // serializers throw checked exceptions, too
       throw new IllegalArgumentException(
-          ("the command of an outbox message or a timer, with the manifest %s, cannot be deserialized, so it"
-                  + " would never arrive: fix its class or its serializer (%s)")
+          ("the command of an outbox message or a timer, with the manifest %s, cannot be"
+               + " deserialized, so it would never arrive: fix its class or its serializer (%s)")
               .formatted(Printable.of(command.getManifest()), e),
           e);
     }
@@ -211,7 +213,10 @@ public final class DurableEffectsTestKit<M, E, S> {
     return List.copyOf(sends);
   }
 
-  /** Removes the outbox messages to one entity, and returns their commands in the order of their arrival. */
+  /**
+   * Removes the outbox messages to one entity, and returns their commands in the order of their
+   * arrival.
+   */
   @SuppressWarnings("unchecked") // the outbox has taken an R for this type
   public <R> List<R> takeSends(EntityTypeKey<R> type, String receiverId) {
     Predicate<Send> isToIt =

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * interface and a data directory of its own.
  *
  * <p>The bootstrap nodes are called {@code node-1}, {@code node-2} and so on. They are the seed
- * nodes of the Pekko Cluster, and with {@code troupe-sharding} they bootstrap a store of three shards.
- * A node's name is its {@code troupe.node-id}.
+ * nodes of the Pekko Cluster, and with {@code troupe-sharding} they bootstrap a store of three
+ * shards. A node's name is its {@code troupe.node-id}.
  *
  * <p>A node takes each setting from the first of these sources that has it:
  *
@@ -122,9 +122,9 @@ public final class TestCluster implements AutoCloseable {
 
     /**
      * Gives all nodes one clock, which stands at an instant until {@link TestCluster#timePasses}
-     * moves it. Durable timers, the backoffs of failed outbox messages and timers, keys and the timestamps of
-     * events follow that clock, and the application gets it from {@link Troupe#clock}. Leases,
-     * elections, backups, timeouts and Pekko's own timers stay in real time.
+     * moves it. Durable timers, the backoffs of failed outbox messages and timers, keys and the
+     * timestamps of events follow that clock, and the application gets it from {@link
+     * Troupe#clock}. Leases, elections, backups, timeouts and Pekko's own timers stay in real time.
      *
      * @param start from 1971 to 9998, and cut to milliseconds. For a directory that has data, give
      *     no earlier instant than the last cluster has reached
@@ -277,8 +277,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Ends a node by its coordinated shutdown, in which it transfers leadership and leaves the Pekko Cluster.
-   * Returns when it has ended.
+   * Ends a node by its coordinated shutdown, in which it transfers leadership and leaves the Pekko
+   * Cluster. Returns when it has ended.
    */
   public void stop(String node) {
     end(List.of(node), ActorSystem::terminate);
@@ -290,8 +290,9 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Ends a node without its coordinated shutdown, so that it transfers no leadership. Returns when it
-   * has ended. Unlike a killed process, its actors get {@code PostStop} and its files are closed.
+   * Ends a node without its coordinated shutdown, so that it transfers no leadership. Returns when
+   * it has ended. Unlike a killed process, its actors get {@code PostStop} and its files are
+   * closed.
    */
   public void kill(String node) {
     end(List.of(node), TestCluster::stopGuardian);
@@ -349,20 +350,21 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Moves the clock forward. It stops at the present time, at each time at which an outbox message or a timer
-   * is due, and at the end. At each stop it waits until the store is idle: views are built, all
-   * that is due is delivered, keys have expired, and projections have handled all events. It does
-   * not wait for plain messages and futures of the application, nor for a paused projection.
+   * Moves the clock forward. It stops at the present time, at each time at which an outbox message
+   * or a timer is due, and at the end. At each stop it waits until the store is idle: views are
+   * built, all that is due is delivered, keys have expired, and projections have handled all
+   * events. It does not wait for plain messages and futures of the application, nor for a paused
+   * projection.
    *
-   * <p>A failed outbox message or timer is tried again when its pause has passed on this clock. One that an
-   * entity keeps stashed for a second of real time lets the clock go on. While no node runs, the
-   * clock just moves. Start and end no node during this call.
+   * <p>A failed outbox message or timer is tried again when its pause has passed on this clock. One
+   * that an entity keeps stashed for a second of real time lets the clock go on. While no node
+   * runs, the clock just moves. Start and end no node during this call.
    *
    * @param time rounded up to milliseconds; zero only waits for the store
-   * @throws TrialFailure naming what does not become idle: an outbox message or a timer that fails 20 times
-   *     in this call, a timer that fires more than 1,000 times at one instant, a projection or a
-   *     view that keeps failing, or any work that lasts {@link Waiting#PATIENCE} at one stop. The
-   *     clock stays at that stop
+   * @throws TrialFailure naming what does not become idle: an outbox message or a timer that fails
+   *     20 times in this call, a timer that fires more than 1,000 times at one instant, a
+   *     projection or a view that keeps failing, or any work that lasts {@link Waiting#PATIENCE} at
+   *     one stop. The clock stays at that stop
    * @throws IllegalStateException unless the cluster was built {@link Builder#at} an instant
    * @throws IllegalArgumentException if the time is negative, or leads beyond the year 9998
    */

@@ -74,8 +74,9 @@ final class BeginPermit {
   private synchronized void noteRefusal(Addressee member) {
     if (refusal == null) {
       LOG.warn(
-          "{} has no data on this node, and waits for its other members. If it had data, start"
-              + " them with their volumes. To bootstrap it empty, with everything else that waits on this node, run `troupe init` at this node",
+          "{} has no data on this node, and waits for its other members. If it had data, start them"
+              + " with their volumes. To bootstrap it empty, with everything else that waits on"
+              + " this node, run `troupe init` at this node",
           member);
     }
     long now = nanoTime.getAsLong();

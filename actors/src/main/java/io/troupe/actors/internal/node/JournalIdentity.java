@@ -48,8 +48,9 @@ final class JournalIdentity {
               + " the node has forgotten its votes: bring it back from where it is. If it is lost"
               + " for good, move all of "
               + copy.getParent()
-              + " to a safe place, and start the node empty with the same troupe.node-id. The other nodes then rebuild it, as docs/operate/recovery.md says for a lost disk. If no other"
-              + " node has its data, restore a backup");
+              + " to a safe place, and start the node empty with the same troupe.node-id. The other"
+              + " nodes then rebuild it, as docs/operate/recovery.md says for a lost disk. If no"
+              + " other node has its data, restore a backup");
     }
   }
 

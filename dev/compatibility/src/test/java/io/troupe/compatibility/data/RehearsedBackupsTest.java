@@ -72,6 +72,6 @@ class RehearsedBackupsTest {
 
     assertThat(result.toString())
         .contains("passes")
-        .endsWith("Entities: 1, sends: 3, timers: 2, replies: 5");
+        .endsWith("Entities: 1, outbox messages: 3, timers: 2, replies: 5");
   }
 }

@@ -65,7 +65,7 @@ class DashboardClusterTest {
       Carts.awaitViews(cluster.system("node-1"));
       Carts.store(cluster.system("node-1"), "anna", "create:Anna:1", "pay");
       signIn(cluster.system("node-1"), "deliveries");
-      browser.await("#deliveries", "0sends waiting.*1failing");
+      browser.await("#deliveries", "0outbox messages waiting.*1failing");
       List.of("node-2", "node-3").forEach(cluster::kill);
       browser.await("#verdict", "3 shards not served");
       return cluster;
@@ -78,7 +78,7 @@ class DashboardClusterTest {
   @Test
   void without_a_majority_no_figure_is_zero() throws IOException {
     try (var _ = withoutMajority()) {
-      browser.await("#deliveries", "not knownsends waiting.*not knownfailing");
+      browser.await("#deliveries", "not knownoutbox messages waiting.*not knownfailing");
       browser.await("#waiting", "Shards 0, 1, 2 have no majority");
       browser.await("nav", "not known");
       browser.click("#refresh-stuck");
@@ -118,7 +118,7 @@ class DashboardClusterTest {
       ShardingAdmin admin = ShardingAdmin.get(cluster.start("node-1"));
       cluster.start("node-2", "troupe.sharding { replace-after = 2h, backup.keep = 9d }");
       Waiting.until(
-          "the store has begun",
+          "the cluster is bootstrapped",
           () -> Waiting.get(admin.init()),
           AdminResult.Done.class::isInstance);
       Waiting.until("the node is ready", () -> admin.readiness().isYes());

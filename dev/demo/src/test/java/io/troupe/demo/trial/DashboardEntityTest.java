@@ -151,7 +151,7 @@ class DashboardEntityTest {
     enterToken();
     openEntity(MARKUP);
 
-    browser.await("#place", "Mended: to event 7. Its state rests on the mend at event 12");
+    browser.await("#place", "Repaired: to event 7. Its state is based on the repair at event 12");
     browser.await("#timeline", "went back to event 7.*Event 12");
     assertThat(browser.text(".event .bad").lines()).hasSize(5).containsOnly("taken back");
 
@@ -179,12 +179,14 @@ class DashboardEntityTest {
     browser.open(page);
 
     goTo("deliveries");
-    browser.await("#deliveries", "12sends waiting1timers waiting1failing[1-9]\\d* soldest");
+    browser.await(
+        "#deliveries", "12outbox messages waiting1timers waiting1failing[1-9]\\d* soldest");
     goTo("");
     browser.await("#problems", "has been due for over 1 s");
     enterToken();
     goTo("deliveries");
-    browser.await("#stuck", "Send to .*of Sender.*number \\d+.*Failed \\d+ time.*is not started");
+    browser.await(
+        "#stuck", "Outbox message to .*of Sender.*number \\d+.*Failed \\d+ time.*is not started");
 
     assertThat(browser.text(".delivery pre")).isEqualTo(MARKUP);
     assertThat(browser.text(".delivery bdi:not(.class)").lines())
@@ -193,7 +195,7 @@ class DashboardEntityTest {
     assertThat(browser.count("main img")).isZero();
     browser.checkLayouts("stuck");
     openEntity("Sender");
-    browser.await("#timeline", "Send to .*More sends or timers wait.*Event 12");
+    browser.await("#timeline", "Outbox message to .*More outbox messages or timers wait.*Event 12");
     assertThat(browser.count("#timeline .delivery")).isEqualTo(10);
     assertThat(browser.errors()).isEmpty();
   }
@@ -255,7 +257,7 @@ class DashboardEntityTest {
     goTo("projections");
     browser.await("#workers", "failing: .*ColumnOfItsState");
     openEntity("Payer");
-    browser.await("#timeline", "Call charge.*Failed 2 times.*IOException.*Mend.*Event 12");
+    browser.await("#timeline", "Call charge.*Failed 2 times.*IOException.*Repair.*Event 12");
 
     browser.checkLayouts("calls");
     assertThat(browser.count("main img")).isZero();

@@ -284,7 +284,7 @@ final class TransferClients {
    */
   private static boolean isFailureOfRepeat(Request request, Throwable failure) {
     return request.hasThrown
-        && String.valueOf(failure.getMessage()).contains("one copy has failed");
+        && String.valueOf(failure.getMessage()).contains("one of the attempts has failed");
   }
 
   /** An account begins to handle a request. */

@@ -43,11 +43,11 @@ class AutomaticBootstrapTest extends BootstrapSteps {
   @CsvSource(
       delimiter = '|',
       value = {
-        SEEDS_IN_A_LINE + " | is the only founder, and has not heard from",
+        SEEDS_IN_A_LINE + " | is the only bootstrap node, and has not heard from",
         "pekko.cluster.seed-nodes = [" + N2 + "] | has not joined",
         "pekko.cluster.seed-nodes = [] | start Troupe on [pekko://simulated@n2",
         "troupe.gateway.contact-points = [] | list all nodes in troupe.gateway.contact-points",
-        "troupe.sharding.founding-nodes = [n2] | is none of the founding nodes [n2]"
+        "troupe.sharding.founding-nodes = [n2] | is none of the bootstrap nodes [n2]"
       })
   @OwnWorld
   void a_lone_node_says_what_it_waits_for(String setting, String reason) {

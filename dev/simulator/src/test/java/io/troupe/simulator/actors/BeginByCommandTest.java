@@ -53,7 +53,7 @@ class BeginByCommandTest extends BootstrapSteps {
   @Test
   void a_command_without_a_founder_changes_nothing() {
     world.kill(2);
-    requireRefused(world.admin(0).init(), "the founding nodes [n3] do not answer");
+    requireRefused(world.admin(0).init(), "the bootstrap nodes [n3] do not answer");
 
     world.node(2).restart();
     world.pass(Duration.ofSeconds(10));
@@ -186,7 +186,7 @@ class BeginByCommandTest extends BootstrapSteps {
     world.restartAfter(2, Duration.ofSeconds(3));
     world.pass(Duration.ofSeconds(5));
     assertThat(read).as("an answer before the restore").isNotDone();
-    assertThat(world.problemsAt(2).toString()).contains("a restore has begun its store");
+    assertThat(world.problemsAt(2).toString()).contains("a restore has bootstrapped its cluster");
     requireRefused(world.admin(1).init(), "waits for a restore");
     SteppedRestore.run(
         world, NodeProcess.of(world.all().get(2)), backups.toUri(), Integer.MAX_VALUE);

@@ -180,7 +180,8 @@ class BusyReceiversTest extends StoreSteps {
               "nothing is logged",
               () ->
                   lines.stream()
-                      .anyMatch(it -> it.matches(".*its sends and timers.*hold-timeout.*")));
+                      .anyMatch(
+                          it -> it.matches(".*its outbox messages and timers.*hold-timeout.*")));
         });
   }
 

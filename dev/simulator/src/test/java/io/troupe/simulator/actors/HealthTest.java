@@ -59,7 +59,7 @@ class HealthTest extends StoreSteps {
   @Test
   @Given(nodes = 2)
   void two_of_three_founders_are_alive_and_not_ready() {
-    assertThat(world.admin(0).readiness().reasons().toString()).contains("not founded");
+    assertThat(world.admin(0).readiness().reasons().toString()).contains("not bootstrapped");
     assertThat(world.admin(0).liveness().isYes()).isTrue();
     assertThat(canStop(N1).isYes()).isFalse();
   }

@@ -278,15 +278,15 @@ class MissedLogTest extends StoreSteps {
             "io.troupe.actors.internal.group.snapshot.SnapshotActor",
             Level.INFO,
             lines -> {
-              for (int look = 0; !said().contains("gets copies"); look++) {
+              for (int look = 0; !said().contains("receives snapshots"); look++) {
                 assertThat(look).as("looks until a copy is shown").isLessThan(40);
                 world.pass(Duration.ofMillis(500));
               }
-              assertThat(said()).contains("is being filled").doesNotContain("nodes replace");
+              assertThat(said()).contains("is being rebuilt").doesNotContain("nodes replace");
               awaitEqualStates();
             });
 
-    assertThat(logged).singleElement().asString().matches("group shard-0: .* copy of 1 MiB.*");
+    assertThat(logged).singleElement().asString().matches("group shard-0: .* snapshot of 1 MiB.*");
   }
 
   private String said() {

@@ -117,8 +117,7 @@ class DoctorTest {
       String again = addressOf(cluster.system("node-1"));
       await(again, "findings");
       await(again, "unchecked");
-      assertThat(Ran.at(again, "doctor").done())
-          .contains("nothing to mend on node-1, node-2, node-3");
+      assertThat(Ran.at(again, "doctor").done()).contains("no findings on node-1, node-2, node-3");
     }
   }
 
@@ -163,7 +162,7 @@ class DoctorTest {
         Rig.of(1, directory).settings(NodeSettings.SERVER + accepted).startUnready()) {
       begin(cluster);
       assertThat(Ran.at(addressOf(cluster.system()), "doctor").done())
-          .contains("accepted: no-exit-jvm", "nothing to mend");
+          .contains("accepted: no-exit-jvm", "no findings");
     }
     Config misspelt = ConfigFactory.parseString("troupe.management.doctor.accept = [no-bakup]");
     assertThatThrownBy(() -> Troupe.check("test", ConfigFactory.load(misspelt)))

@@ -82,7 +82,7 @@ class EncryptedBackupTest {
 
       assertThat(node.run(mend.split(" ")).failed(1)).contains("--trust-unencrypted");
       assertThat(node.run((mend + " --trust-unencrypted").split(" ")).done())
-          .contains("after   good", "1 mended");
+          .contains("after   good", "1 repaired");
     }
 
     String chain = clear.store().toEpochMilli() + "-2";

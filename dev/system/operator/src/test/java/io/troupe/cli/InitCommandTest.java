@@ -32,7 +32,7 @@ class InitCommandTest {
     try (NotesApplication node =
         NotesApplication.awaitingCommand(directory.resolve("old"), files, "")) {
       awaitAdvice(node);
-      assertThat(node.run("init").done()).contains("the store has begun");
+      assertThat(node.run("init").done()).contains("the cluster is bootstrapped");
       node.add("anna", "before the disaster");
       assertThat(node.run("init").failed(1)).contains("has a store already");
       node.run("backup", "create", target).done();
@@ -76,7 +76,7 @@ class InitCommandTest {
 
       Jobs.done(ShardingAdmin.get(fresh.system()).restore(target, _ -> {}));
       assertThat(Ran.at("127.0.0.1:" + port, "init").done())
-          .contains("the groups of this node may begin");
+          .contains("this node may bootstrap its groups");
     }
   }
 

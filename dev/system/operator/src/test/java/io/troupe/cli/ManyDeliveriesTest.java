@@ -61,7 +61,8 @@ class ManyDeliveriesTest {
     assertThat(run("deliveries --sender Relay|anna").done()).contains("1 shown\n", "pay");
     assertThat(run("deliveries --kind timer").done()).contains("1 shown\n", "alarm");
     assertThat(run("deliveries --cause stashed").done()).contains("1 shown\n", "alarm");
-    assertThat(run("deliveries --kind send --type Relay").done()).contains("no send or timer");
+    assertThat(run("deliveries --kind send --type Relay").done())
+        .contains("no outbox message or timer");
     String place = run("deliveries --type Gone").done().replaceAll("(?s).*--after ", "").strip();
     assertThat(run("deliveries --type Gone --after " + place).done()).contains("10 shown\n");
     assertThat(run("deliveries --after yesterday").failed(1)).contains("an earlier page");
@@ -70,7 +71,7 @@ class ManyDeliveriesTest {
     assertThat(run("deliveries drop-stuck --type Gone --cause= --yes").failed(2))
         .contains("is empty");
     assertThat(run("deliveries drop-stuck --type Gone").failed(2))
-        .contains("sends from Relay to Gone (30)", "--yes");
+        .contains("outbox messages from Relay to Gone (30)", "--yes");
     assertThat(run("deliveries drop-stuck --type Gone --yes").done()).contains("dropped 30 ");
     assertThat(run("deliveries drop-stuck --type Gone --yes").failed(1))
         .contains("nothing is changed");

@@ -33,9 +33,9 @@ class MendedEntitiesTest {
 
     node.run("mend", "Notes", "anna", "--to-event", "1", "--yes", "--even-if-written").done();
 
-    String mark = "to event 1; its state rests on the mend at event 3";
-    assertThat(node.run("entity", "Notes", "anna").done()).contains("mended: " + mark);
-    assertThat(node.run("entity", "Notes", "bob").done()).doesNotContain("mended");
+    String mark = "to event 1; its state is based on the repair at event 3";
+    assertThat(node.run("entity", "Notes", "anna").done()).contains("repaired: " + mark);
+    assertThat(node.run("entity", "Notes", "bob").done()).doesNotContain("repaired");
     assertThat(node.run("entities", "Notes", "--mended").done().lines())
         .containsExactly("anna: " + mark);
   }

@@ -74,7 +74,8 @@ class MendingManualTest {
       mendSnapshots(corrected, commands);
       mendFailing(corrected, commands, page);
 
-      assertThat(run(commands.next()).done()).contains("undoes the mend 'to event 41'", "1 mended");
+      assertThat(run(commands.next()).done())
+          .contains("undoes the repair 'to event 41'", "1 repaired");
       assertThat(commands).isExhausted();
       for (String node : List.of("node-2", "node-3")) {
         long answered = Long.parseLong(order(corrected, node, "rest"));
@@ -100,12 +101,12 @@ class MendingManualTest {
                 .filter(line -> !line.startsWith("...")))
         .hasSize(5)
         .isSubsetOf(page);
-    assertThat(run(commands.next()).done()).contains("1 mended");
+    assertThat(run(commands.next()).done()).contains("1 repaired");
     assertThat(tryAll(commands.next())).contains("failing.txt: 9");
-    assertThat(run(commands.next()).done()).contains("9 mended");
+    assertThat(run(commands.next()).done()).contains("9 repaired");
     assertThat(run("troupe entities account --failing").out()).doesNotContain("unknown currency");
     assertThat(order(nodes, "node-3", "read failing")).isEqualTo("{100=9, 4100=1}");
-    assertThat(run("troupe entity account Smith").done()).doesNotContain("mended");
+    assertThat(run("troupe entity account Smith").done()).doesNotContain("repaired");
     assertThat(run(commands.next()).done()).contains("Smith, John: from backup");
   }
 
@@ -115,7 +116,7 @@ class MendingManualTest {
         .contains(
             "before  Balance[cents=300]",
             "after   Balance[cents=200]",
-            "105 to mend, 9895 unchanged, 0 refused");
+            "105 to repair, 9895 unchanged, 0 refused");
     String mend = commands.next();
     order(nodes, "node-1", "die halfway");
     CompletableFuture<Ran> interrupted =

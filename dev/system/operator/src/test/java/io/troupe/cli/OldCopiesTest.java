@@ -64,10 +64,9 @@ class OldCopiesTest {
 
     cluster.startUnready(C);
 
-    awaitProblem(
-        A, "node node-3 was started on an old copy of its disk", "troupe nodes replace node-3");
+    awaitProblem(A, "node node-3 was started on a stale disk", "troupe nodes replace node-3");
     assertThat(troupe(A, "nodes", "admit", C, "--old-copy", "--yes").failed(1))
-        .contains("no old copy");
+        .contains("no stale disk");
     troupe(A, "nodes", "replace", C).done();
     awaitNoProblems();
     cluster.kill(B);

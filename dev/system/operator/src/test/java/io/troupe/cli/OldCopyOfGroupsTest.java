@@ -90,7 +90,7 @@ class OldCopyOfGroupsTest {
   @Test
   void the_group_goes_on_from_an_admitted_copy() {
     assertThat(troupe(1, "nodes admit node-3 --old-copy --yes").failed(1))
-        .contains("ask the node of the old copy");
+        .contains("ask the node with the stale disk");
 
     untilAsserted(() -> troupe(3, "nodes admit node-3 --old-copy --yes").done());
 

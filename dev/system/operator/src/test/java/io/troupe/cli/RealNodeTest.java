@@ -104,7 +104,7 @@ class RealNodeTest {
           Files.writeString(directory.resolve("ids.txt"), "Notes|anna\nnobody\n").toString();
 
       assertThat(own.run("mend", "Notes", "--all", "--to-event", "1", "--plan").done())
-          .contains("before  worse", "after   good", "1 to mend");
+          .contains("before  worse", "after   good", "1 to repair");
       assertThat(own.run("mend", "Notes", "anna", "--to-event", "1").failed(2)).contains("--yes");
       assertThat(own.run("mend", "Notes", "anna", "--drop-snapshots").failed(2))
           .contains("--since");
@@ -121,10 +121,10 @@ class RealNodeTest {
           .contains("locations");
       Ran mended = own.run("mend", "Notes", "--ids", ids, "--to-event", "1", "--yes");
 
-      assertThat(mended.failed(1)).contains("1 mended, 0 unchanged, 1 refused");
+      assertThat(mended.failed(1)).contains("1 repaired, 0 unchanged, 1 refused");
       assertThat(mended.out()).contains("'nobody' is refused");
       assertThat(own.run("mend", "Notes", "anna", "--undo", "--yes").done())
-          .contains("before  good", "after   worse", "1 mended");
+          .contains("before  good", "after   worse", "1 repaired");
     }
   }
 
@@ -191,10 +191,10 @@ class RealNodeTest {
             .findValuesAsText("number");
 
     assertThat(stuck)
-        .contains(numbers.get(0) + " of Notes|@carl\\u001b[2J: send to Mail|@carl")
+        .contains(numbers.get(0) + " of Notes|@carl\\u001b[2J: outbox message to Mail|@carl")
         .contains("command: mail one\\u0007", "last failure: the type Mail is not started")
         .doesNotContain("mail two");
-    assertThat(entity).contains("wait: 2 shown\n", numbers.get(1) + ": send to Mail|");
+    assertThat(entity).contains("wait: 2 shown\n", numbers.get(1) + ": outbox message to Mail|");
     assertThat(stuck + entity).matches("[ -~\n]*");
     assertThat(node.run("entity", "Notes", id, "--limit", "1").done()).contains("higher --limit");
     assertThat(node.run("deliveries", "drop", "Notes", id, numbers.get(0)).failed(2))
@@ -202,12 +202,12 @@ class RealNodeTest {
     assertThat(node.run("deliveries", "drop", "Notes", id, "one", "--yes").failed(2))
         .contains("NUMBER");
     assertThat(node.run("deliveries", "drop", "Notes", id, "1", "--yes").failed(1))
-        .contains("no send or timer with the number 1");
+        .contains("no outbox message or timer with the number 1");
     for (String number : numbers) {
       assertThat(node.run("deliveries", "drop", "Notes", id, number, "--yes").done())
           .contains("dropped", "may still take effect");
     }
-    assertThat(node.run("deliveries").done()).contains("no send or timer");
+    assertThat(node.run("deliveries").done()).contains("no outbox message or timer");
   }
 
   @Test
@@ -218,12 +218,13 @@ class RealNodeTest {
     try (NotesApplication own =
         NotesApplication.start(directory.resolve("copied"), files, settings)) {
       own.add("dora", "mail one");
-      assertThat(own.run("copy", "--journal", journal).failed(1)).contains("1 send and 0 timers");
+      assertThat(own.run("copy", "--journal", journal).failed(1))
+          .contains("1 outbox message and 0 timers");
 
       Ran copy = own.run("copy", "--journal", journal, "--leave-sends-and-timers");
 
       assertThat(copy.exitCode()).as("%s", copy).isZero();
-      assertThat(copy.out() + copy.err()).contains("events 1", "left behind: 1 send");
+      assertThat(copy.out() + copy.err()).contains("events 1", "left behind: 1 outbox message");
     }
   }
 

@@ -154,7 +154,7 @@ class RehearsalToMendTest {
       String mend =
           node.run("mend", "Till", "--ids", ids, "--drop-snapshots", since, "--yes").done();
 
-      assertThat(mend).contains("4 mended, 0 unchanged, 0 refused");
+      assertThat(mend).contains("4 repaired, 0 unchanged, 0 refused");
       assertThat(all).map(id -> pay(node, id, "0")).containsOnly("1010.600");
       assertThat(rehearsalOf(node, backups).run(step -> {}).toString())
           .contains("passes")

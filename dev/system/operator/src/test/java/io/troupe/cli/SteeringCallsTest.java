@@ -92,8 +92,8 @@ class SteeringCallsTest {
     List.of("a", "b", "c").forEach(id -> tell(id, "card bad " + id));
     awaitOutput("deliveries --call charge --cause 500", "3 shown", "call charge");
     awaitOutput("status", "a call of the kind charge has been due");
-    assertThat(run("deliveries --kind timer").done()).contains("no send or timer");
-    assertThat(run("deliveries --call mail").done()).contains("no send or timer");
+    assertThat(run("deliveries --kind timer").done()).contains("no outbox message or timer");
+    assertThat(run("deliveries --call mail").done()).contains("no outbox message or timer");
 
     assertThat(run("calls retry --sender Order|a").done()).contains("retried 1 of: charge calls");
     awaitOutput("deliveries --sender Order|a", "failures: 2");
@@ -137,12 +137,13 @@ class SteeringCallsTest {
     tell("a", "card slow");
     until("the call waits", () -> waiting("a"), it -> it.size() == 1);
 
-    assertThat(run("deliveries").done()).contains("no send or timer");
+    assertThat(run("deliveries").done()).contains("no outbox message or timer");
     assertThat(run("deliveries --all").done()).contains("that wait: 1 shown", "call charge");
     assertThat(run("deliveries --all --call charge").done()).contains("1 shown");
-    assertThat(run("deliveries --all --kind timer").done()).contains("no send, timer or call");
+    assertThat(run("deliveries --all --kind timer").done())
+        .contains("no outbox message, timer or call");
     slowAnswer.complete("paid");
-    awaitOutput("deliveries --all", "no send, timer or call waits");
+    awaitOutput("deliveries --all", "no outbox message, timer or call waits");
   }
 
   /** Leaves a backup and an export in which the call for "card good" waits. */

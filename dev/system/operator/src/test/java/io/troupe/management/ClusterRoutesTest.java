@@ -48,7 +48,7 @@ class ClusterRoutesTest {
         until(
             "the status says why",
             () -> first.get("/troupe/status"),
-            it -> it.body().contains("Not founded"));
+            it -> it.body().contains("Not bootstrapped"));
 
     status.assertRefused(503, "does not know yet where the shards are");
     assertThat(first.get("/ready").status()).isEqualTo(500);

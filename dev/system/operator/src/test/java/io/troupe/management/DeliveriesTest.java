@@ -77,7 +77,8 @@ class DeliveriesTest {
     assertThat(node.get("/metrics").body()).doesNotContain("secret", "renew");
 
     assertThat(drop(node, "secret", all.at("/0/number")).status()).isEqualTo(200);
-    drop(node, "secret", all.at("/0/number")).assertRefused(409, "no send or timer with the");
+    drop(node, "secret", all.at("/0/number"))
+        .assertRefused(409, "no outbox message or timer with the");
     drop(node, "other", all.at("/1/number")).assertRefused(409, "belongs to its sender");
     Relay.start(node.system(), "Late");
 

@@ -46,7 +46,7 @@ class BadInputTest {
 
       cluster.stop("node-1");
       cluster.startUnready("node-1", "troupe.sharding { shards = 11, replicas = 2 }");
-      LoggingTestKit.error("differs from what the cluster was founded with")
+      LoggingTestKit.error("differs from what the cluster was bootstrapped with")
           .withMessageRegex("troupe.sharding.shards = 3, not 11")
           .withCheckExcess(false)
           .expect(
@@ -203,7 +203,7 @@ class BadInputTest {
     DurableFile.write(
         file, change.apply(known.setFoundedMillis(1).setVersion(99)).build()::writeTo);
     cluster.startUnready("node-1");
-    LoggingTestKit.error("belongs to a store that was founded at 1970-01-01")
+    LoggingTestKit.error("belongs to a store that was bootstrapped at 1970-01-01")
         .withMessageRegex(consequence)
         .withCheckExcess(false)
         .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-1")));

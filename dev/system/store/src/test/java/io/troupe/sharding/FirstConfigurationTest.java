@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("a pause of the JVM is rightly warned of")
 @Tag("full")
 class FirstConfigurationTest {
-  /** A node that has waited for about so long rightly says that the cluster is not founded yet. */
+  /** A node that has waited about so long rightly says that the cluster is not bootstrapped yet. */
   private static final Duration SLOW_START = Duration.ofSeconds(8);
 
   /** Undoes what the test kit changes in Pekko's settings. */
@@ -85,7 +85,8 @@ class FirstConfigurationTest {
       // Nodes that all stop rightly say that the store stops with them.
       assertThat(warnings.lines())
           .allMatch(line ->
-              line.contains("stops although") || (wasSlow && line.contains("not founded yet")));
+              line.contains("stops although")
+                  || (wasSlow && line.contains("not bootstrapped yet")));
       assertThat(deadLetters).isEmpty();
     }
   }

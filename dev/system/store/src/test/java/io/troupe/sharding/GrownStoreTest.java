@@ -64,7 +64,8 @@ class GrownStoreTest {
   void the_founder_waits_for_its_seed_nodes_and_can_be_replaced() {
     NODES.forEach(cluster::kill);
     ActorSystem<?> founder = cluster.startUnready("node-1", allSeeds() + disk("empty"));
-    expectWarning("is the only founder, and has not heard from", () -> Accounts.init(founder));
+    expectWarning(
+        "is the only bootstrap node, and has not heard from", () -> Accounts.init(founder));
 
     // Their applications have not started the store yet.
     expectWarning(
@@ -96,7 +97,7 @@ class GrownStoreTest {
 
     cluster.running().forEach(cluster::kill);
     assertThatThrownBy(() -> start("node-1", disk("empty")))
-        .hasMessageContainingAll("a second store at 2", "was founded at 2", "second-store");
+        .hasMessageContainingAll("a second store at 2", "was bootstrapped at 2", "second-store");
     cluster.running().forEach(cluster::kill);
     Files.delete(directory.resolve("empty/second-store"));
     assertThat(Accounts.balance(start("node-1", disk("empty")), "anna")).isEqualTo(1);

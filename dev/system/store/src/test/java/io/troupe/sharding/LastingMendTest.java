@@ -114,7 +114,7 @@ class LastingMendTest {
 
   private void assertFailsForItsMend(MendingNode on, String id) {
     assertThat(restart(on, id))
-        .hasValueSatisfying(it -> assertThat(it.cause()).contains("was mended at event 3"));
+        .hasValueSatisfying(it -> assertThat(it.cause()).contains("was repaired at event 3"));
   }
 
   @Test
@@ -151,7 +151,7 @@ class LastingMendTest {
     assertThat(restart(node, "adapted")).isPresent();
 
     assertThat(node.plan(Mend.dropSnapshots("diary", Instant.EPOCH), "adapted").refused())
-        .hasEntrySatisfying("adapted", why -> assertThat(why).contains("repeat that mend"));
+        .hasEntrySatisfying("adapted", why -> assertThat(why).contains("repeat that repair"));
     node.mend(TO_FIRST, "adapted");
 
     assertThat(write("adapted")).isEqualTo("ad");
@@ -299,7 +299,7 @@ class LastingMendTest {
     var copied = done(node.admin().importFrom(late, it -> {}));
 
     assertThat(ids).map(node::read).containsExactly("a", "a", "adef");
-    assertThat(copied.refused().toString()).contains("unmended", "otherwise", "was mended here");
+    assertThat(copied.refused().toString()).contains("unmended", "otherwise", "was repaired here");
   }
 
   private static final class InMemory extends EventSourcedBehavior<Write, String, String> {
@@ -355,7 +355,7 @@ class LastingMendTest {
 
     Object answer = node.deleteSnapshots("diary|deleting", Long.MAX_VALUE);
 
-    assertThat(answer).isInstanceOf(DeleteSnapshotsFailure.class).asString().contains("mend");
+    assertThat(answer).isInstanceOf(DeleteSnapshotsFailure.class).asString().contains("repair");
     assertThat(node.snapshots("diary|deleting")).containsExactly(3L);
   }
 
@@ -454,10 +454,10 @@ class LastingMendTest {
         .anyMatch(it -> it.matches("event \\d has cancelled its timer hold.*"))
         .anyMatch(it -> it.matches("event \\d has set its timer later, which still waits.*"))
         .anyMatch(it -> it.matches("its timer soon was due after event 2, and has fired.*"))
-        .anyMatch(
-            it -> it.matches("event \\d has sent to diary\\|bob, and that send has arrived.*"))
-        .anyMatch(
-            it -> it.matches("event \\d has sent to absent\\|x, and that send still waits.*"));
+        .anyMatch(it ->
+            it.matches("event \\d has sent to diary\\|bob, and that outbox message has arrived.*"))
+        .anyMatch(it ->
+            it.matches("event \\d has sent to absent\\|x, and that outbox message still waits.*"));
   }
 
   @Test
@@ -496,7 +496,7 @@ class LastingMendTest {
 
     assertThat(found.failing()).containsOnlyKeys(ids.subList(1, 4));
     assertThat(found.failing().get("Smith, John")).contains("at event 2", "unknown currency");
-    assertThat(found.failing().get("sought-optional")).contains("was mended at event 3");
+    assertThat(found.failing().get("sought-optional")).contains("was repaired at event 3");
     assertThat(found.next()).isEmpty();
     assertThat(reports).containsExactly(new Progress("trying entities", 4, 0));
     assertThat(ids).map(diaries.recoveries::get).containsOnly(1);

@@ -124,7 +124,7 @@ class MendTest {
     Mend.Change change = node.mend(mend, "twice");
     assertThat(change.notes())
         .anyMatch(it -> it.contains("events 2 to 3"))
-        .anyMatch(it -> it.contains("send to absent|x"));
+        .anyMatch(it -> it.contains("outbox message to absent|x"));
     node.write("twice", "def");
 
     assertThat(node.plan(mend, "twice").unchanged()).containsOnlyKeys("twice");
@@ -186,7 +186,7 @@ class MendTest {
     var copied = done(node.admin().importFrom(file, progress -> {}));
 
     assertThat(node.snapshots("account|exported")).isEmpty();
-    assertThat(copied.refused().toString()).contains("was mended here");
+    assertThat(copied.refused().toString()).contains("was repaired here");
   }
 
   @Test
@@ -207,7 +207,8 @@ class MendTest {
       String out = get(other.admin().copyTo(journal, false, progress -> {})).toString();
       String in = get(other.admin().copyFrom(both.withTags(List.of()), progress -> {})).toString();
 
-      assertThat(out + in).contains("were mended, so they need their snapshots", "was mended here");
+      assertThat(out + in)
+          .contains("were repaired, so they need their snapshots", "was repaired here");
       assertThat(other.snapshots("account|copied")).contains(3L);
     }
   }
@@ -276,7 +277,7 @@ class MendTest {
             done(node.admin().mend(Mend.toEvent("account", 1), plan.versions(), progress -> {}))
                 .refused()
                 .get("busy"))
-        .contains("another mend");
+        .contains("another repair");
     node.write("busy", "b");
 
     assertThat(done(node.admin().mend(mend, plan.versions(), progress -> {})).refused().get("busy"))

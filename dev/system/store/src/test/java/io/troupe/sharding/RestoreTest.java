@@ -242,7 +242,7 @@ class RestoreTest {
       List<String> steps = new CopyOnWriteArrayList<>();
       done(admin(cluster, "node-3").restore(target, progress -> steps.add(progress.step())));
 
-      assertThat(steps.toString()).contains("get copies from the others: node-2");
+      assertThat(steps.toString()).contains("receive snapshots from the others: node-2");
       assertThat(get(seenByCareless)).isEqualTo(entities);
       cluster.startUnready("node-2");
       assertThat(get(countIds(cluster, "node-2"))).isEqualTo(entities);

@@ -173,7 +173,7 @@ class ReusedAddressTest {
       assertThat(cluster.running()).hasSize(3);
       assertThat(cluster.systems())
           .allSatisfy(
-              it -> assertThat(HealthLines.of(it)).noneMatch(line -> line.contains("old copy")));
+              it -> assertThat(HealthLines.of(it)).noneMatch(line -> line.contains("stale disk")));
     }
   }
 

@@ -30,7 +30,8 @@ import picocli.CommandLine.Spec;
       "Copy data from or into other persistence plugins, such as a database's.",
       "",
       "With --from the plugins are read, and without it they are written. They must be configured"
-          + " on the node that is asked. An interrupted copy job goes on when the command is repeated."
+          + " on the node that is asked. An interrupted copy job goes on when the command is"
+          + " repeated."
     })
 public final class CopyCommand implements Callable<Integer> {
   /** The value of a bare {@code --from}. An empty value is a mistake, as of an unset variable. */
@@ -93,7 +94,8 @@ public final class CopyCommand implements Callable<Integer> {
 
   @Option(
       names = "--leave-sends-and-timers",
-      description = "Copy although outbox messages or timers wait, which other plugins cannot hold.")
+      description =
+          "Copy although outbox messages or timers wait, which other plugins cannot hold.")
   private boolean leaveSendsAndTimers;
 
   @Option(

@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
     description = {
       "List or drop the outbox messages, timers and calls that fail or are overdue.",
       "",
-      "The list has those of all entities, the oldest first. Of the outbox messages from one entity to"
-          + " another it has only the first, which holds up the others. Paused calls are listed"
+      "The list has those of all entities, the oldest first. Of the outbox messages from one entity"
+          + " to another it has only the first, which holds up the others. Paused calls are listed"
           + " too. Exits with 1 if a shard does not answer."
     })
 public final class DeliveriesCommand implements Callable<Integer> {

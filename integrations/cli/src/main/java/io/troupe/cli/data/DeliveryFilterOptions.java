@@ -16,7 +16,8 @@ final class DeliveryFilterOptions {
   @Option(
       names = "--type",
       paramLabel = "TYPE",
-      description = "Only outbox messages to entities of this type, and those entities' timers and calls.")
+      description =
+          "Only outbox messages to entities of this type, and those entities' timers and calls.")
   private @Nullable String type;
 
   @Option(

@@ -21,7 +21,9 @@ import picocli.CommandLine.Spec;
     description = {
       "Delete an outbox message or a timer that waits, so that it is not tried again.",
       "",
-      "An outbox message that is already on its way, or in the receiver's stash, may still take effect. The outbox messages behind it go on. Exits with 1 if the entity has none with this number."
+      "An outbox message that is already on its way, or in the receiver's stash, may still take"
+          + " effect. The outbox messages behind it go on. Exits with 1 if the entity has none with"
+          + " this number."
     })
 public final class DropDeliveryCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -59,7 +61,8 @@ public final class DropDeliveryCommand implements Callable<Integer> {
     ConnectionOptions.of(spec).client().send(Request.post("/deliveries/drop", body));
     try (Printer out = new Printer(spec)) {
       out.done("dropped the " + which);
-      out.line("An outbox message that is already on its way, or in a stash, may still take effect.");
+      out.line(
+          "An outbox message that is already on its way, or in a stash, may still take effect.");
     }
     return ExitCode.OK;
   }

@@ -16,11 +16,13 @@ import picocli.CommandLine.Spec;
     name = "drop-stuck",
     mixinStandardHelpOptions = true,
     description = {
-      "Delete the outbox messages, timers and calls that `troupe deliveries` lists with the same filters.",
+      "Delete the outbox messages, timers and calls that `troupe deliveries` lists with the same"
+          + " filters.",
       "",
       "Needs a filter. Counts them by type first, and then drops exactly those that it has counted,"
-          + " at most 100,000. The messages behind a dropped outbox message go on, and may get stuck in turn."
-          + " Exits with 1, and drops nothing, if none fits or a shard does not answer."
+          + " at most 100,000. The messages behind a dropped outbox message go on, and may get"
+          + " stuck in turn. Exits with 1, and drops nothing, if none fits or a shard does not"
+          + " answer."
     })
 public final class DropStuckCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -34,7 +36,8 @@ public final class DropStuckCommand implements Callable<Integer> {
           "say which to drop, with --type, --receiver, --sender, --kind, --call or --cause");
     }
     ChosenDeliveries chosen =
-        ChosenDeliveries.stuck(ConnectionOptions.of(spec).client(), filter, "outbox message or timer");
+        ChosenDeliveries.stuck(
+            ConnectionOptions.of(spec).client(), filter, "outbox message or timer");
     confirmation.require(
         "These are deleted for good, with their commands: %s.%s"
             .formatted(
@@ -45,7 +48,8 @@ public final class DropStuckCommand implements Callable<Integer> {
                     : ""));
     try (Printer out = new Printer(spec)) {
       chosen.change("/deliveries/drop-many", "dropped", "dropped", out);
-      out.line("An outbox message that is already on its way, or in a stash, may still take effect.");
+      out.line(
+          "An outbox message that is already on its way, or in a stash, may still take effect.");
     }
     return ExitCode.OK;
   }

@@ -72,10 +72,13 @@ public final class EntitiesCommand implements Callable<Integer> {
   @Option(
       names = "--try-all",
       description =
-          "With TYPE and --failing: try a recovery of each entity, also of those that are not running.")
+          "With TYPE and --failing: try a recovery of each entity, also of those that are not"
+              + " running.")
   private boolean triesAll;
 
-  @Option(names = "--mended", description = "List those that were repaired, with their last repair.")
+  @Option(
+      names = "--mended",
+      description = "List those that were repaired, with their last repair.")
   private boolean isMended;
 
   @Option(

@@ -27,7 +27,8 @@ import picocli.CommandLine.Spec;
     name = "entity",
     mixinStandardHelpOptions = true,
     description = {
-      "Show where an entity lives, and its events, newest snapshot, state, outbox messages and timers.",
+      "Show where an entity lives, and its events, newest snapshot, state, outbox messages and"
+          + " timers.",
       "",
       "It does not start the entity. Exits with 1 if nothing is stored. Write -- before a TYPE and"
           + " an ID if one begins with a dash."

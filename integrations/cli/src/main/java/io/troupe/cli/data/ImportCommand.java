@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Add the data of an export to the running cluster.",
       "",
-      "A file with outbox messages, timers or calls needs --pause-calls or --allow-calls. Entities that this"
-          + " cluster has erased are left out."
+      "A file with outbox messages, timers or calls needs --pause-calls or --allow-calls. Entities"
+          + " that this cluster has erased are left out."
     })
 public final class ImportCommand extends JobCommand {
   @Parameters(
@@ -32,7 +32,8 @@ public final class ImportCommand extends JobCommand {
 
   @Option(
       names = "--allow-calls",
-      description = "Make the calls of the file, and those that its outbox messages and timers cause.")
+      description =
+          "Make the calls of the file, and those that its outbox messages and timers cause.")
   private boolean allowsCalls;
 
   @Override

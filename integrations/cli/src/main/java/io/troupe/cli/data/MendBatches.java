@@ -113,7 +113,8 @@ final class MendBatches {
   void end(boolean isPlan) throws CommandFailure {
     String counts =
         "%s, %d unchanged, %d refused"
-            .formatted(isPlan ? planned() + " to repair" : mended + " repaired", unchanged, refused);
+            .formatted(
+                isPlan ? planned() + " to repair" : mended + " repaired", unchanged, refused);
     if (refused > 0) {
       throw new CommandFailure(ExitCode.NO, counts);
     }

@@ -234,7 +234,8 @@ public final class MigrateCommand {
   static final class Rollback extends Step {
     @Option(
         names = "--leave-sends-and-timers",
-        description = "Go on although outbox messages, timers or calls wait, which a database cannot hold.")
+        description =
+            "Go on although outbox messages, timers or calls wait, which a database cannot hold.")
     private boolean leavesSendsAndTimers;
 
     @Option(names = "--leave-refused-ids", description = REFUSED_IDS)

@@ -30,7 +30,8 @@ final class MigrationReport {
       out.line("mode:  no triggers, so the cutover and a rollback compare all data");
     }
     if (migration.hasNonNull("problem")) {
-      out.warning("the migration cannot copy, and tries again: " + migration.path("problem").asText());
+      out.warning(
+          "the migration cannot copy, and tries again: " + migration.path("problem").asText());
     }
     if (migration.hasNonNull("verification")
         && !migration.path("phase").asText().equals("rolled-back")) {

@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Let a drained node take its share of the shards again.",
       "",
-      "If it runs, wait until no shard moves any more. That also follows a new node as it catches up."
+      "If it runs, wait until no shard moves any more. That also follows a new node as it catches"
+          + " up."
     })
 public final class AdmitCommand implements Callable<Integer> {
   /** Shards move a few at a time, and the next moves are planned after a pause. */
@@ -54,7 +55,8 @@ public final class AdmitCommand implements Callable<Integer> {
     try (Printer out = new Printer(spec)) {
       if (isOldCopy) {
         confirmation.require(
-            "The store goes on without the acknowledged writes that the stale disk has made it forget. They stay only in the replicas that `troupe status` names as set"
+            "The store goes on without the acknowledged writes that the stale disk has made it"
+                + " forget. They stay only in the replicas that `troupe status` names as set"
                 + " aside.");
         client.send(Request.post("/nodes/" + Request.encoded(node) + "/admit-old-copy"));
         out.done(node + " counts again. Now follow `troupe status`");

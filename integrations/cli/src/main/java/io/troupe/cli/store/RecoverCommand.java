@@ -33,7 +33,8 @@ import picocli.CommandLine.Spec;
       "",
       "Stop the nodes whose disks are lost, and name every other node with --at. Each shard without"
           + " a majority goes on from one survivor; writes that this one lacks are lost. The"
-          + " command compares the survivors, shows its plan, and asks. Nodes that were started on stale disks are survivors.",
+          + " command compares the survivors, shows its plan, and asks. Nodes that were started on"
+          + " stale disks are survivors.",
       "",
       "If each shard still has a majority, use `troupe nodes replace NODE`, which loses no write."
           + " If no survivor has a shard, use `troupe backup restore SOURCE`. If the disks are"

@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Rebuild a node that has lost its disk.",
       "",
-      "The store rebuilds a single lost disk by itself. The node must run, with its old troupe.node-id"
-          + " and an empty data directory. Stop no other node until this is done.",
+      "The store rebuilds a single lost disk by itself. The node must run, with its old"
+          + " troupe.node-id and an empty data directory. Stop no other node until this is done.",
       "",
       "A replacement loses no write, but needs a majority of each shard. If most disks are lost,"
           + " use `troupe recover`. If all disks are lost, use `troupe backup restore SOURCE`. If"

@@ -14,9 +14,9 @@ class StepRateTest {
     assertThat(at(0, "verifying bytes", 1_000, 1_000_000)).isEmpty();
     assertThat(at(4, "verifying bytes", 9_000, 1_000_000)).isEmpty();
     assertThat(at(10, "verifying bytes", 21_000, 1_000_000))
-        .isEqualTo(", 2,000 a second, about 8 min left");
+        .isEqualTo(", 2,000 per second, about 8 min left");
     assertThat(at(11, "loading records", 50_000, 0)).isEmpty();
-    assertThat(at(21, "loading records", 50_100, 0)).isEqualTo(", 10 a second");
+    assertThat(at(21, "loading records", 50_100, 0)).isEqualTo(", 10 per second");
   }
 
   @Test

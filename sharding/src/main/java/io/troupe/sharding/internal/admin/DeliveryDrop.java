@@ -41,9 +41,9 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
             isDropped
                 ? new AdminResult.Done<>(Done.getInstance())
                 : new AdminResult.Refused<>(
-                    ("this entity has no outbox message or timer with the number %d. It may have been"
-                            + " delivered, cancelled or dropped. An outbox message belongs to its sender;"
-                            + " `troupe entity TYPE ID` lists those that wait")
+                    ("this entity has no outbox message or timer with the number %d. It may have"
+                         + " been delivered, cancelled or dropped. An outbox message belongs to its"
+                         + " sender; `troupe entity TYPE ID` lists those that wait")
                         .formatted(number)));
   }
 
@@ -67,7 +67,8 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
     if (names.isEmpty() || names.size() > MAX_NAMES) {
       throw new Refusal(
           "name from 1 to %d %s, and not %d"
-              .formatted(MAX_NAMES, isDrop() ? "outbox messages and timers" : "calls", names.size()));
+              .formatted(
+                  MAX_NAMES, isDrop() ? "outbox messages and timers" : "calls", names.size()));
     }
     return names.stream().map(it -> commandFor(it.persistenceId(), it.number())).toList();
   }
@@ -107,8 +108,8 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
 
   private String whyNone() {
     if (isDrop()) {
-      return "none of these outbox messages and timers waits. They may have been delivered, cancelled or"
-          + " dropped; `troupe deliveries` lists those that are stuck";
+      return "none of these outbox messages and timers waits. They may have been delivered,"
+                 + " cancelled or dropped; `troupe deliveries` lists those that are stuck";
     }
     return "no such call waits for an outcome"
         + (action == DropDelivery.Action.RETRY ? ", or its kind is paused" : "")

@@ -151,7 +151,8 @@ public final class OperatorJobs {
   }
 
   public CompletionStage<AdminResult<List<DeliveryName>>> dropDeliveries(List<DeliveryName> names) {
-    return change(Order.of("drop", "drop the outbox messages and timers"), DropDelivery.Action.DROP, names);
+    return change(
+        Order.of("drop", "drop the outbox messages and timers"), DropDelivery.Action.DROP, names);
   }
 
   public CompletionStage<AdminResult<List<DeliveryName>>> retryCalls(List<DeliveryName> names) {

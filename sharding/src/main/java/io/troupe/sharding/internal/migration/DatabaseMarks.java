@@ -24,9 +24,10 @@ record DatabaseMarks(WorkerRecord record, List<ChangeLog> logs) {
           && !mark.getPhase().equals(ChangeLog.FOLLOWING)) {
         throw new Refusal(
             OldDatabase.withUsersIds(
-                ("the data of %s has moved to the store that was bootstrapped at %s, so the database is stale."
-                        + " Start that store's nodes with their data directories, or restore its"
-                        + " backup. Only if that store is lost for good, run this SQL first: %s;")
+                ("the data of %s has moved to the store that was bootstrapped at %s, so the"
+                     + " database is stale. Start that store's nodes with their data directories,"
+                     + " or restore its backup. Only if that store is lost for good, run this SQL"
+                     + " first: %s;")
                     .formatted(
                         log.pluginId(),
                         Instant.ofEpochMilli(mark.getMigration()),

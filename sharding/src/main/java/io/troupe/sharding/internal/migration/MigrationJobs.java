@@ -170,7 +170,8 @@ public final class MigrationJobs {
         logs.forEach(log -> checked.putMarks(log.pluginId(), DatabaseMark.getDefaultInstance()));
         if (!new Copies(system).indexOf(database.plugins(), database.tables()).hasAnyId()) {
           throw new Refusal(
-              "the database has no event and no state: check its settings, or run `troupe init` to bootstrap the cluster without data");
+              "the database has no event and no state: check its settings, or run `troupe init` to"
+                  + " bootstrap the cluster without data");
         }
         database.requireOwnTags();
       }

@@ -175,7 +175,8 @@ public final class MigrationStatus {
     return switch (record.getPhase()) {
       case NONE, COMPLETE, UNRECOGNIZED ->
           "nothing: the store is open, and leaves the database alone";
-      case WAITING -> "run `troupe migrate start`, or `troupe init` to bootstrap the cluster without data";
+      case WAITING ->
+          "run `troupe migrate start`, or `troupe init` to bootstrap the cluster without data";
       case COPYING -> {
         if (record.getStatementsCount() > 0) {
           yield "have the tables' owner run the statements, and run `troupe migrate start`";
@@ -183,7 +184,8 @@ public final class MigrationStatus {
         yield record.getRequest().getIsRefused()
             ? "run `troupe migrate start` again, which was refused: "
                 + record.getRequest().getFailure()
-            : "wait until the migration has copied the data: `troupe migrate start` shows its progress";
+            : "wait until the migration has copied the data: `troupe migrate start` shows its"
+                  + " progress";
       }
       case FOLLOWING -> {
         if (hasRefused) {

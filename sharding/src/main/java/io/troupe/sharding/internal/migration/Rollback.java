@@ -98,8 +98,8 @@ record Rollback(
         .anyMatch(reply ->
             reply.getDeliveries().getDeliveriesCount() > 0 || reply.getCalls().getWaiting() > 0)) {
       throw new Refusal(
-          "outbox messages, timers or calls wait, which a database cannot hold: `troupe deliveries --all`"
-              + " lists them. Let them take effect, or leave them behind with"
+          "outbox messages, timers or calls wait, which a database cannot hold: `troupe deliveries"
+              + " --all` lists them. Let them take effect, or leave them behind with"
               + " --leave-sends-and-timers");
     }
   }

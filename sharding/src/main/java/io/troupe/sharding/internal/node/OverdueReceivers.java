@@ -40,9 +40,9 @@ final class OverdueReceivers {
       return receiver + ", and has stashed it";
     }
     return receiver
-        + ", and has stashed it. Later outbox messages of the same sender wait behind it. If the receiver"
-        + " waits for one of them, this pair cannot go on: give the receiver that command in"
-        + " another way, or drop the outbox message";
+        + ", and has stashed it. Later outbox messages of the same sender wait behind it. If the"
+        + " receiver waits for one of them, this pair cannot go on: give the receiver that command"
+        + " in another way, or drop the outbox message";
   }
 
   private static String entity(String persistenceId, Shards shards) {

@@ -82,7 +82,8 @@ public final class RestoreGate {
       case EMPTY, UNRECOGNIZED ->
           List.of(
               FindingCode.RESTORE_AWAITED.of(
-                  "this node serves nothing until a backup is restored, because a restore has bootstrapped its cluster",
+                  "this node serves nothing until a backup is restored, because a restore has"
+                      + " bootstrapped its cluster",
                   "run `troupe backup restore SOURCE`"));
     };
   }

@@ -252,7 +252,8 @@ public final class StoreNode implements Extension {
   private List<String> waitsFor() {
     String more =
         migrationGate.isEnabled() && bootstrap.awaitsCommand()
-            ? ". To keep the data of the plugins in troupe.sharding.switch.replaces, bootstrap the cluster with `troupe migrate start`"
+            ? ". To keep the data of the plugins in troupe.sharding.switch.replaces, bootstrap the"
+                  + " cluster with `troupe migrate start`"
             : "";
     return bootstrap.waitsFor().stream().map(reason -> reason + more).toList();
   }
@@ -274,7 +275,9 @@ public final class StoreNode implements Extension {
     Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
     health
         .problems()
-        .add("the outbox messages and timers", () -> shards.overdue(run.currentMillis(), overdueAfter));
+        .add(
+            "the outbox messages and timers",
+            () -> shards.overdue(run.currentMillis(), overdueAfter));
     health
         .problems()
         .add(
@@ -289,8 +292,8 @@ public final class StoreNode implements Extension {
                 List.of(self.node()),
                 "the %s serves nothing: it has no data on node %s, nor on a member that leads it"
                     .formatted(member, self.node()),
-                "if it had data, start its members with their volumes. To bootstrap it empty, as after"
-                    + " a restore, run `troupe init` at that node"))
+                "if it had data, start its members with their volumes. To bootstrap it empty, as"
+                    + " after a restore, run `troupe init` at that node"))
         .toList();
   }
 

@@ -110,7 +110,10 @@ public final class LeadershipUsers {
     try {
       return user.finish(mayRefuse).toCompletableFuture();
     } catch (RuntimeException thrown) {
-      LOG.error("group {}: a LeaderUser threw; the leadership transfer goes on without it", group, thrown);
+      LOG.error(
+          "group {}: a LeaderUser threw; the leadership transfer goes on without it",
+          group,
+          thrown);
       return CompletableFuture.completedFuture(Done.getInstance());
     }
   }

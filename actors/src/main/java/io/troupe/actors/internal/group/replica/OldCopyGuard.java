@@ -34,8 +34,8 @@ final class OldCopyGuard {
   /** Returns why a replica that is set aside does not run. */
   static ReplicaCommand.Failed setAside() {
     return new ReplicaCommand.Failed(
-        "the replica is set aside with its log and its state, because the group may have gone on from another node's stale disk; see \"A stale disk\" in"
-            + " docs/operate/recovery.md",
+        "the replica is set aside with its log and its state, because the group may have gone on"
+            + " from another node's stale disk; see \"A stale disk\" in docs/operate/recovery.md",
         new SupervisorActor.StoppedFromOutside(),
         true);
   }

@@ -37,8 +37,8 @@ final class OperatorLog {
     if (nowNanos - notBegunNanos >= BEGIN_NANOS && !missing.isEmpty()) {
       notBegunNanos = nowNanos;
       warn(
-          "group {} is not bootstrapped yet: all of its first members must run at the same time once, and"
-              + " {} have not agreed yet",
+          "group {} is not bootstrapped yet: all of its first members must run at the same time"
+              + " once, and {} have not agreed yet",
           group,
           missing);
     }
@@ -65,7 +65,9 @@ final class OperatorLog {
 
   void lacksState() {
     warn(
-        "node {} group {}: the state on disk is lost; the leader is asked for a snapshot", self, group);
+        "node {} group {}: the state on disk is lost; the leader is asked for a snapshot",
+        self,
+        group);
   }
 
   void lostLog() {
@@ -82,8 +84,8 @@ final class OperatorLog {
 
   void otherGroup(NodeId node) {
     LOG.error(
-        "group {}: node {} has another group of this name, which was bootstrapped separately, with other"
-            + " voters in the configuration. The two ignore each other. Decide which one is"
+        "group {}: node {} has another group of this name, which was bootstrapped separately, with"
+            + " other voters in the configuration. The two ignore each other. Decide which one is"
             + " right, and give the other nodes new data directories",
         group,
         node);

@@ -33,7 +33,8 @@ record Disputes(List<Dispute> all) {
               copy(),
               "acknowledged writes may be lost: node "
                   + copy()
-                  + " has voted with a stale disk before another node could detect that. The nodes that have detected it do not follow that node",
+                  + " has voted with a stale disk before another node could detect that. The nodes"
+                  + " that have detected it do not follow that node",
               "read \"A stale disk\" in docs/operate/recovery.md, and then run `troupe"
                   + " nodes admit "
                   + copy()
@@ -43,7 +44,8 @@ record Disputes(List<Dispute> all) {
               copy(),
               "node "
                   + copy()
-                  + " runs on a stale disk, and is ignored until it has recorded that its disk is stale",
+                  + " runs on a stale disk, and is ignored until it has recorded that its disk is"
+                  + " stale",
               "wait, and if this lasts, check its disk");
     }
   }

@@ -72,9 +72,7 @@ final class HistoryFile {
     } catch (IOException failed) {
       if (!isFailing) {
         LOG.warn(
-            "{} cannot be written, so a stale disk may go unnoticed: {}",
-            file,
-            failed.toString());
+            "{} cannot be written, so a stale disk may go unnoticed: {}", file, failed.toString());
       }
       isFailing = true;
     }

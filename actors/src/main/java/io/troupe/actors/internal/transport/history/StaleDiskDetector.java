@@ -153,9 +153,9 @@ public final class StaleDiskDetector implements OldCopies {
       isUncounted = true; // so that the same copy is noticed if it is put back again
       isUrgent = true;
       LOG.error(
-          "node {} was started on a stale disk: a peer remembers votes or writes that its data directory lacks. Nothing is deleted, but its replicas count in no"
-              + " majority. Follow `troupe status`; see \"A stale disk\" in"
-              + " docs/operate/recovery.md",
+          "node {} was started on a stale disk: a peer remembers votes or writes that its data"
+              + " directory lacks. Nothing is deleted, but its replicas count in no majority."
+              + " Follow `troupe status`; see \"A stale disk\" in docs/operate/recovery.md",
           setup.self());
     }
   }
@@ -315,13 +315,15 @@ public final class StaleDiskDetector implements OldCopies {
     List<NodeId> running = disputes.onSideOfCopy().stream().filter(isReachable).toList();
     if (!running.isEmpty()) {
       return Optional.of(
-          "the nodes " + running + " have gone on from the stale disk, and still run: stop them first");
+          "the nodes "
+              + running
+              + " have gone on from the stale disk, and still run: stop them first");
     } else if (setAside.isEmpty() && disputes.onSideOfCopy().isEmpty()) {
       return Optional.of(
           "node "
               + setup.self()
-              + " has set no replicas aside, and has detected no stale disk: ask a node that `troupe"
-              + " status` names");
+              + " has set no replicas aside, and has detected no stale disk: ask a node that"
+              + " `troupe status` names");
     } else if (isCopyAdmitted) {
       return Optional.of(
           "a stale disk was admitted after node "

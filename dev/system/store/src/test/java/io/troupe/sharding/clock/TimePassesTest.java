@@ -148,7 +148,8 @@ class TimePassesTest {
 
     cluster.timePasses(ofMinutes(10));
 
-    assertGivesUp("the send from Diary|anna to Unknown|ben has failed", "Unknown is not started");
+    assertGivesUp(
+        "the outbox message from Diary|anna to Unknown|ben has failed", "Unknown is not started");
     assertThat(cluster.clock().instant()).isBefore(START.plus(ofHours(1)));
   }
 

@@ -252,7 +252,7 @@ class CallsTest {
       Optional<String> none = Optional.empty();
       assertThat(get(ShardingAdmin.get(old.system()).copyTo(journal, none, none, progress -> {})))
           .asString()
-          .contains("0 sends, 0 timers and 1 call");
+          .contains("0 outbox messages, 0 timers and 1 call");
     }
     provider.isMended = true;
 

@@ -223,7 +223,10 @@ class OnceDataTest {
       untilAsserted(() -> assertThat(waiting(restarted, "Purse|anna")).hasSize(1));
       Copied again = done(ShardingAdmin.get(restarted).allowingCalls().importFrom(file, UNSEEN));
       assertThat(rowsOf(again)).containsOnly(0L);
-      assertThat(again.warnings()).singleElement().asString().startsWith("3 sends and timers");
+      assertThat(again.warnings())
+          .singleElement()
+          .asString()
+          .startsWith("3 outbox messages and timers");
       requireToGoOn(restarted);
     }
   }
@@ -339,11 +342,13 @@ class OnceDataTest {
     assertThat(get(admin.copyTo(journal, Optional.empty(), Optional.empty(), UNSEEN)))
         .isInstanceOf(AdminResult.Refused.class)
         .asString()
-        .contains("2 sends and 1 timer", "--leave-sends-and-timers");
+        .contains("2 outbox messages and 1 timer", "--leave-sends-and-timers");
 
     Copied copied = done(admin.copyTo(journal, Optional.empty(), Optional.empty(), true, UNSEEN));
 
     assertThat(copied.events()).isEqualTo(2);
-    assertThat(copied.warnings()).asString().contains("2 sends and 1 timer", "2 idempotency keys");
+    assertThat(copied.warnings())
+        .asString()
+        .contains("2 outbox messages and 1 timer", "2 idempotency keys");
   }
 }

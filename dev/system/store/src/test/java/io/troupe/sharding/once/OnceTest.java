@@ -297,7 +297,7 @@ class OnceTest {
   void sends_beyond_the_limits_fail_their_command_and_nothing_is_stored() {
     Map<String, Step> bad =
         Map.of(
-            "more than 1000 sends",
+            "more than 1000 outbox messages",
             out ->
                 IntStream.range(0, 1001).forEach(i -> out.send(Purse.TYPE, "h2", Command.of("x"))),
             "cannot be serialized",

@@ -63,7 +63,8 @@ class LargeRehearsalTest {
     assertThat(output)
         .content()
         .contains(
-            "passes", "Entities: %1$s, sends: 0, timers: %1$s, replies: %1$s".formatted(entities));
+            "passes",
+            "Entities: %1$s, outbox messages: 0, timers: %1$s, replies: %1$s".formatted(entities));
   }
 
   public static void main(String[] arguments) throws IOException {

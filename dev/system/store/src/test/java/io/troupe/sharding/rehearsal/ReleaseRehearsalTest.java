@@ -149,7 +149,8 @@ class ReleaseRehearsalTest {
     Result newest = rehearsal.run(steps::add);
 
     assertThat(newest.passes()).as("%s", newest).isTrue();
-    assertThat(newest.toString()).endsWith("Entities: 2, sends: 1, timers: 1, replies: 5");
+    assertThat(newest.toString())
+        .endsWith("Entities: 2, outbox messages: 1, timers: 1, replies: 5");
     assertThat(states).containsExactlyInAnyOrder("abcarl", "cd");
     assertThat(steps)
         .map(Progress::step)
@@ -208,7 +209,7 @@ class ReleaseRehearsalTest {
         .map(Finding::cause)
         .satisfiesExactly(
             it -> assertThat(it).startsWith("event 2 ").contains("Diary$Struck"),
-            it -> assertThat(it).contains("a send to Diary|carl", "Diary$Invite"),
+            it -> assertThat(it).contains("an outbox message to Diary|carl", "Diary$Invite"),
             it -> assertThat(it).contains("the timer plan", "Diary$Remind"),
             it -> assertThat(it).contains("Diary$Thanks"),
             it ->

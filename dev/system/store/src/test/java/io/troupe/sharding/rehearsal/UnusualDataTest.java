@@ -102,7 +102,7 @@ class UnusualDataTest {
     assertThat(causes.remove("Diary|whole"))
         .startsWith("RECOVERY Diary (1): STATE:")
         .contains("the release writes");
-    assertThat(causes.remove("Diary|mended")).contains("mended at event 1");
+    assertThat(causes.remove("Diary|mended")).contains("repaired at event 1");
     assertThat(causes)
         .containsOnlyKeys("Diary|shortened", "Diary|bare")
         .allSatisfy((id, cause) -> assertThat(cause).contains("events 1 to 1 are deleted"));
@@ -196,7 +196,8 @@ class UnusualDataTest {
 
     for (long seed : List.of(1L, 1L, 2L)) {
       assertThat(rehearsal.withSample(5, seed).run(step -> {}).toString())
-          .contains("passes", "Entities: 5, sends: 0, timers: 100", "Tried 5 of the 100 ids");
+          .contains(
+              "passes", "Entities: 5, outbox messages: 0, timers: 100", "Tried 5 of the 100 ids");
     }
 
     assertThat(states.subList(0, 5))

@@ -251,8 +251,8 @@ class EntityFormsTest {
   @Test
   void a_form_that_cannot_be_served_gets_the_line_to_write() {
     Map.of(
-            "$Audit would not see commands with a key, sends and timers. If it need not, write"
-                + " Behaviors.intercept(interceptor, DurableEffects.around(behavior))",
+            "$Audit would not see commands with a key, outbox messages and timers. If it need not,"
+                + " write Behaviors.intercept(interceptor, DurableEffects.around(behavior))",
             init("Intercepted", id -> supervised(Behaviors.intercept(Audit::new, new Diary(id)))),
             "$Audit would not see",
             init(

@@ -50,7 +50,8 @@ public enum Metric {
   FAILING(
       "deliveries.failing",
       Kind.GAUGE,
-      "Outbox messages, timers and calls led here whose last attempt has failed, or that are stashed"),
+      "Outbox messages, timers and calls led here whose last attempt has failed, or that are"
+          + " stashed"),
   OLDEST_DUE(
       "deliveries.oldest.due.seconds",
       Kind.GAUGE,

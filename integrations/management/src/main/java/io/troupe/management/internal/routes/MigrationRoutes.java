@@ -82,9 +82,9 @@ public final class MigrationRoutes {
             new Problem(
                     503,
                     "Not known",
-                    "This node has not read the state of the migration yet: see `troupe"
-                        + " status`. If the nodes wait for a command to bootstrap their cluster, run"
-                        + " `troupe migrate start`.")
+                    "This node has not read the state of the migration yet: see `troupe status`. If"
+                        + " the nodes wait for a command to bootstrap their cluster, run `troupe"
+                        + " migrate start`.")
                 .toStage());
   }
 

@@ -47,7 +47,8 @@ final class OldCopyDecisions {
           }
           return host.oldCopies().accept(copy)
               ? Optional.<String>empty()
-              : Optional.of("this node knows of no stale disk with which node " + copy + " has voted");
+              : Optional.of(
+                  "this node knows of no stale disk with which node " + copy + " has voted");
         })
         .thenCompose(OldCopyDecisions::answer);
   }

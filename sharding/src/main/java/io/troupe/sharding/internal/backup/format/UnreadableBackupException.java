@@ -32,7 +32,8 @@ public sealed class UnreadableBackupException extends IOException {
       super(
           object,
           "is not encrypted, but a key file is given: it was replaced, or is older than the"
-              + " encryption. If you trust it, read it without a key file, or give `troupe mend` the option --trust-unencrypted");
+              + " encryption. If you trust it, read it without a key file, or give `troupe mend`"
+              + " the option --trust-unencrypted");
     }
   }
 }

@@ -84,7 +84,8 @@ final class EntityPlan {
       throw new Refusal("it was erased, and no repair brings erased data back");
     } else if (isEmpty && stored.highest() > 0) {
       throw new Refusal(
-          "a migration or a copy job has brought it without events, and it has written none to take back");
+          "a migration or a copy job has brought it without events, and it has written none to take"
+              + " back");
     } else if (isEmpty) {
       throw new Refusal(
           "no event and no durable state is stored under TYPE|ID: check the type and the id. An"
@@ -168,7 +169,8 @@ final class EntityPlan {
       return replaceState(
               MendEntity.newBuilder().setUndo(true),
               saved,
-              undoNote() + (later > 0 ? "; the revisions after that repair are lost: " + later : ""))
+              undoNote()
+                  + (later > 0 ? "; the revisions after that repair are lost: " + later : ""))
           .thenApply(Outcome.class::cast);
     } else if (backup == null) {
       throw new Refusal(
@@ -431,8 +433,9 @@ final class EntityPlan {
     List<String> events = mends.takenBackSince(MendList.of(start));
     return events.isEmpty()
         ? ""
-        : ("; the events %s count again, but a projection that has reached them since that repair has"
-                + " skipped them for good: add them to its read model with a command of your own")
+        : ("; the events %s count again, but a projection that has reached them since that repair"
+               + " has skipped them for good: add them to its read model with a command of your"
+               + " own")
             .formatted(String.join(",", events));
   }
 

@@ -76,7 +76,9 @@ final class RewindNotes {
   CompletionStage<List<String>> read(Serialized state) {
     long first = Math.max(rewind.to(), stored.status().getDeletedTo());
     if (stored.newest() == 0) {
-      unknown.add("the outbox messages of its lost revisions cannot be named: those that have arrived stay");
+      unknown.add(
+          "the outbox messages of its lost revisions cannot be named: those that have arrived"
+              + " stay");
     } else if (first > rewind.to()) {
       unknown.add(
           "the outbox messages of the deleted events %d to %d cannot be named: those that have arrived stay"
@@ -200,11 +202,14 @@ final class RewindNotes {
       ofCalls.stream().limit(MAX_NOTES).forEach(notes::add);
       notes.addAll(givenUp);
     } else {
-      notes.add("too many outbox messages and timers wait to tell which of them no longer fit its state");
+      notes.add(
+          "too many outbox messages and timers wait to tell which of them no longer fit its state");
     }
     notes.addAll(unknown);
     if (hasMore) {
-      notes.add("more of its outbox messages, timers or calls no longer fit its state than these notes name");
+      notes.add(
+          "more of its outbox messages, timers or calls no longer fit its state than these notes"
+              + " name");
     }
     notes.addAll(waiting.notes());
     return notes;

@@ -32,8 +32,8 @@ final class RewoundTimers {
         .thenCompose(waiting -> {
           if (!waiting.isComplete()) {
             throw new Refusal(
-                "too many outbox messages and timers wait to tell which of them its later writes have made:"
-                    + " let all go on with --keep-timers");
+                "too many outbox messages and timers wait to tell which of them its later writes"
+                    + " have made: let all go on with --keep-timers");
           }
           return waiting.timers().isEmpty()
               ? completedStage(List.<Delivery>of())
@@ -85,8 +85,9 @@ final class RewoundTimers {
             .map(RewoundTimers::nameOf)
             .collect(Collectors.joining(", "));
     return new Refusal(
-        ("what the repair takes back may have made its %s%s, which would still take effect: drop each"
-             + " with `troupe deliveries drop TYPE ID NUMBER`, or let all go on with --keep-timers")
+        ("what the repair takes back may have made its %s%s, which would still take effect: drop"
+             + " each with `troupe deliveries drop TYPE ID NUMBER`, or let all go on with"
+             + " --keep-timers")
             .formatted(
                 named,
                 rewound.size() > MAX_NAMED

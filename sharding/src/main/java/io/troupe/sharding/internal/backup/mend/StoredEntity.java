@@ -67,7 +67,9 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
       if (call != null) {
         return "its call " + call.getCall().getKind();
       }
-      return id.hasTimer() ? "its timer " + id.getTimer() : "its outbox message to " + id.getReceiver();
+      return id.hasTimer()
+          ? "its timer " + id.getTimer()
+          : "its outbox message to " + id.getReceiver();
     }
   }
 

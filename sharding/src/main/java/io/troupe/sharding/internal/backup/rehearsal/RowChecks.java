@@ -92,7 +92,8 @@ final class RowChecks {
               .formatted(type));
       return;
     }
-    String what = id.hasTimer() ? "the timer " + id.getTimer() : "an outbox message to " + id.getReceiver();
+    String what =
+        id.hasTimer() ? "the timer " + id.getTimer() : "an outbox message to " + id.getReceiver();
     read(kind, owner, "the command of " + what, delivery.getCommand())
         .filter(command -> !expected.isInstance(command))
         .map(command ->

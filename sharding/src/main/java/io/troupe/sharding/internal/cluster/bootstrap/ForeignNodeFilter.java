@@ -242,8 +242,7 @@ public final class ForeignNodeFilter implements PeerFilter {
     // A node that tells no store is turned away only as a clone.
     if (theirs == null || (hasStore() && theirs.foundedMillis() == state.getFoundedMillis())) {
       return FindingCode.FOREIGN_NODE.of(
-          node
-              + " is turned away: its cluster and this one run on clones of the same disks",
+          node + " is turned away: its cluster and this one run on clones of the same disks",
           "stop the clone, or give it a network of its own. Change no disk of the original");
     } else if (isReplacedBy(theirs) && isGuest) {
       return FindingCode.FOREIGN_NODE.of(

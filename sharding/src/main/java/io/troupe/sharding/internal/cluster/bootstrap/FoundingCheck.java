@@ -156,9 +156,9 @@ final class FoundingCheck {
         .or(() ->
             unless(
                 unheard,
-                "this node is the only bootstrap node, and has not heard from %s, which may have its"
-                    + " store. Start those nodes, or take them out of the seed nodes and contact"
-                    + " points"));
+                "this node is the only bootstrap node, and has not heard from %s, which may have"
+                    + " its store. Start those nodes, or take them out of the seed nodes and"
+                    + " contact points"));
   }
 
   /**

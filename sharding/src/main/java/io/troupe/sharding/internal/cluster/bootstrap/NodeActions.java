@@ -144,7 +144,8 @@ final class NodeActions implements Actions {
             .orElseThrow()
             .init()
             .exceptionally(failure -> {
-              LOG.error("This node may not bootstrap a group yet: run `troupe init` again", failure);
+              LOG.error(
+                  "This node may not bootstrap a group yet: run `troupe init` again", failure);
               return Done.getInstance();
             });
   }

@@ -52,8 +52,8 @@ public final class SecondStore {
   static void note(ReplicaHost host, long ownFoundedMillis, KnownStore first) {
     Path file = host.directory(FILE);
     String finding =
-        ("This node has bootstrapped a second store at %s: the store that was bootstrapped at %s, with the"
-                + " voters %s, counts it as a member")
+        ("This node has bootstrapped a second store at %s: the store that was bootstrapped at %s,"
+             + " with the voters %s, counts it as a member")
             .formatted(
                 Instant.ofEpochMilli(ownFoundedMillis),
                 Instant.ofEpochMilli(first.foundedMillis()),

@@ -37,7 +37,12 @@ record DegradedShards(List<Replicas> shards, int total) {
     if (shards.size() == total) {
       return total == 1 ? "The only shard is served," : "All " + total + " shards are served,";
     }
-    return shards.size() + " of " + total + " shards " + (shards.size() == 1 ? "is" : "are") + " served";
+    return shards.size()
+        + " of "
+        + total
+        + " shards "
+        + (shards.size() == 1 ? "is" : "are")
+        + " served";
   }
 
   private static String inWords(int number) {

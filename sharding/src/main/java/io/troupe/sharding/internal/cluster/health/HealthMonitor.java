@@ -162,7 +162,8 @@ public final class HealthMonitor {
     ownProblems.add(
         "duplicate ids", () -> host.duplicates().stream().map(DuplicateCheck::finding).toList());
     ownProblems.add(
-        "the snapshot transfers", () -> host.copyProgress().map(CopyCheck::findingOf).stream().toList());
+        "the snapshot transfers",
+        () -> host.copyProgress().map(CopyCheck::findingOf).stream().toList());
     surveyor.listen(system);
     // TLS goes by the system's clock, also where a test has a clock of its own.
     ownProblems.add(
@@ -540,8 +541,8 @@ public final class HealthMonitor {
     if (!work.isEmpty()) {
       return String.join("; ", work);
     }
-    return ("node %s has not heard from the group ring: the cluster is not bootstrapped yet, or most of"
-            + " its nodes are stopped or cut off")
+    return ("node %s has not heard from the group ring: the cluster is not bootstrapped yet, or"
+                + " most of its nodes are stopped or cut off")
         .formatted(self);
   }
 

@@ -54,7 +54,8 @@ public enum Trouble {
       Vote.LOST,
       Outlook.LASTS,
       "has lost its disk, and does not count in majorities",
-      "unless the store rebuilds it by itself, run `troupe nodes replace %1$s`; stop no other node"),
+      "unless the store rebuilds it by itself, run `troupe nodes replace %1$s`; stop no other"
+          + " node"),
   OLD_COPY(
       Vote.LOST,
       Outlook.LASTS,

@@ -147,7 +147,9 @@ final class RefillActor extends AbstractBehavior<RefillActor.Event> {
         setup.database().deleteCopies(counted.opening());
         whole = setup.database().isRefilled() ? null : counted.opening();
       } catch (IOException failed) {
-        LOG.warn("The damaged database that was set aside could not be deleted yet: {}", failed.toString());
+        LOG.warn(
+            "The damaged database that was set aside could not be deleted yet: {}",
+            failed.toString());
       }
     }
     return this;

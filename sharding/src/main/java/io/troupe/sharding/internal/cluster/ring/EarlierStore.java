@@ -41,9 +41,9 @@ final class EarlierStore {
       if (store.hasFounding() && isStrange(store, founders)) {
         throw new TroupeConfigurationException(
             ("troupe.data-dir: %1$s has the store of node %2$s. This node has no troupe.node-id, is"
-                 + " now called %3$s after its address, and would bootstrap an empty store. To go on"
-                 + " with that data, set troupe.node-id = \"%2$s\", troupe.data-dir = \"%1$s\" and"
-                 + " %4$s = %5$s. To start anew, name an empty directory")
+                 + " now called %3$s after its address, and would bootstrap an empty store. To go"
+                 + " on with that data, set troupe.node-id = \"%2$s\", troupe.data-dir = \"%1$s\""
+                 + " and %4$s = %5$s. To start anew, name an empty directory")
                 .formatted(
                     directory,
                     owner.get("node-id"),

@@ -45,9 +45,9 @@ public final class FoundersCheck extends JoinConfigCompatChecker {
     String why =
         "%s is %s on one node and %s on the other".formatted(RingSettings.KEY, others, some);
     LOG.error(
-        "A node cannot join: {}. Every node must name the nodes that bootstrapped the cluster, also if they"
-            + " have left. Correct that, and keep Pekko's enforce-on-join on. A node that never was"
-            + " in this cluster also needs an empty data directory again",
+        "A node cannot join: {}. Every node must name the nodes that bootstrapped the cluster, also"
+            + " if they have left. Correct that, and keep Pekko's enforce-on-join on. A node that"
+            + " never was in this cluster also needs an empty data directory again",
         why);
     return new Invalid(Util.immutableSingletonSeq(why));
   }

@@ -34,8 +34,8 @@ public final class FoundingDifference {
     }
     if (RingRecords.nodes(stored).contains(self) && !stored.equals(here)) {
       LOG.error(
-          "The configuration of this node differs from what the cluster was bootstrapped with: {}. The"
-              + " cluster keeps its stored settings; correct the configuration{}",
+          "The configuration of this node differs from what the cluster was bootstrapped with: {}."
+              + " The cluster keeps its stored settings; correct the configuration{}",
           between(here, stored),
           here.getReplicas() == stored.getReplicas()
               ? ""

@@ -39,7 +39,8 @@ final class ReplicaCountLog {
               : "Shards survive the loss of fewer nodes than you asked for");
     } else if (before.hasTable() && before.getMembersCount() < wanted) {
       LOG.info(
-          "The store has enough nodes for {} replicas now; the new replicas are catching up", wanted);
+          "The store has enough nodes for {} replicas now; the new replicas are catching up",
+          wanted);
     }
   }
 }

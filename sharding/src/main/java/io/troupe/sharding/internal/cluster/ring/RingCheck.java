@@ -43,11 +43,13 @@ public final class RingCheck {
     if (settings.replicas() == 2 || (settings.replicas() == 1 && hasPeers)) {
       warnings.add(
           replicas
-              + ": shards stop when one of their nodes does. Use 3 or 5 when you bootstrap a cluster");
+              + ": shards stop when one of their nodes does. Use 3 or 5 when you bootstrap a"
+              + " cluster");
     } else if (settings.replicas() % 2 == 0) {
       warnings.add(
           replicas
-              + " survive no more failures than one replica less. Use an odd number when you bootstrap a cluster");
+              + " survive no more failures than one replica less. Use an odd number when you"
+              + " bootstrap a cluster");
     }
     for (Object entry : ConfigLists.values(config, RingSettings.KEY)) {
       if (entry instanceof ConfigObject founder && !KEYS_OF_FOUNDER.containsAll(founder.keySet())) {

@@ -24,9 +24,9 @@ public final class CallNames {
     for (TimerChange timer : write.getTimersList()) {
       if (timer.hasCall() && ownNameOf(timer).isEmpty() && !kinds.add(timer.getCall().getKind())) {
         throw new IllegalArgumentException(
-            ("a write that a timer, an outbox message or a call has caused makes several calls %s without a"
-                    + " name, and a restore could exchange their keys: name each after what it is"
-                    + " for, as in out.call(\"fee-\" + member + \"-\" + month, call, request)")
+            ("a write that a timer, an outbox message or a call has caused makes several calls %s"
+                 + " without a name, and a restore could exchange their keys: name each after what"
+                 + " it is for, as in out.call(\"fee-\" + member + \"-\" + month, call, request)")
                 .formatted(timer.getCall().getKind()));
       }
     }

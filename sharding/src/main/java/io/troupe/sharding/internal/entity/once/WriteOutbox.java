@@ -142,8 +142,8 @@ public final class WriteOutbox<M> implements Outbox<M> {
   private void requireRoom() {
     if (rows.getSendsCount() + rows.getTimersCount() >= RowLimits.MAX_ROWS) {
       throw new IllegalArgumentException(
-          ("a write has more than %d outbox messages and changes of timers: make some of them in later"
-                  + " commands, for example by an outbox message to the entity itself")
+          ("a write has more than %d outbox messages and changes of timers: make some of them in"
+               + " later commands, for example by an outbox message to the entity itself")
               .formatted(RowLimits.MAX_ROWS));
     }
   }

@@ -131,10 +131,10 @@ public final class Copies {
 
       if (rows.hasDeliveries() && !mayCall) {
         throw new Refusal(
-            "the file has outbox messages, timers or calls, by which this cluster may call other systems. For"
-                + " a trial, run `troupe import FILE --pause-calls`; if this cluster takes over,"
-                + " `troupe import FILE --allow-calls`. In Java, import with pausingCalls() or"
-                + " allowingCalls()");
+            "the file has outbox messages, timers or calls, by which this cluster may call other"
+                + " systems. For a trial, run `troupe import FILE --pause-calls`; if this cluster"
+                + " takes over, `troupe import FILE --allow-calls`. In Java, import with"
+                + " pausingCalls() or allowingCalls()");
       }
       copy.check();
       job.beginChanges();

@@ -118,8 +118,8 @@ public final class StoreReader {
     } else if (id.hasReceiver() && !scope.contains(id.getReceiver())) {
       writer.leaveOut(
           id.getPersistenceId(),
-          "its outbox messages to entities outside this export still wait, and are not in the file: export"
-              + " again when they are delivered, or export the whole store");
+          "its outbox messages to entities outside this export still wait, and are not in the file:"
+              + " export again when they are delivered, or export the whole store");
     } else {
       writer.add(record);
     }

@@ -368,10 +368,13 @@ public final class ShardDatabase implements AutoCloseable {
   Optional<String> whyKept() {
     if (!settings.refills()) {
       return Optional.of(
-          "It is kept as it is: switch troupe.sharding.state.refill on and restart this node, to have it rebuilt from the other replicas");
+          "It is kept as it is: switch troupe.sharding.state.refill on and restart this node, to"
+              + " have it rebuilt from the other replicas");
     } else if (copies.size() >= DamagedCopies.MAX) {
       return Optional.of(
-          "It was damaged again and again while it was being rebuilt (" + copies + "): replace the disk");
+          "It was damaged again and again while it was being rebuilt ("
+              + copies
+              + "): replace the disk");
     }
     return Optional.empty();
   }

@@ -147,7 +147,7 @@ class RowsFormatTest {
 
     assertThat(backups.problems())
         .hasSize(2)
-        .allMatch(problem -> problem.endsWith("an impossible receipt, send or timer"));
+        .allMatch(problem -> problem.endsWith("an impossible receipt, outbox message or timer"));
   }
 
   @Test

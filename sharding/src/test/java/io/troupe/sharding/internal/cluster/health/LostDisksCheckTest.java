@@ -42,8 +42,8 @@ class LostDisksCheckTest {
     assertThat(doubt(oneEmpty().with("d", d -> d.condition = Condition.LOST_LOG)))
         .contains("[d, e] have all lost");
     assertThat(doubt(oneEmpty().with("d", d -> d.condition = Condition.OLD_COPY)))
-        .contains("old copy");
-    assertThat(doubt(oneEmpty().with("d", d -> d.problems = setAside))).contains("old copy");
+        .contains("stale disk");
+    assertThat(doubt(oneEmpty().with("d", d -> d.problems = setAside))).contains("stale disk");
     assertThat(doubt(oneEmpty().without("c").without("d"))).contains("a majority");
     assertThat(doubt(oneEmpty().without("a"))).contains("a leader");
     assertThat(doubt(oneEmpty().with("e", e -> e.disk = new NodeReport.Disk(2L << 30, 8L << 30))))

@@ -31,7 +31,7 @@ class StopCheckTest {
     return Stream.of(
         doubt("troupe nodes replace c", c -> c.condition = Condition.LOST_LOG),
         doubt("troupe nodes replace c", c -> c.condition = Condition.EMPTY),
-        doubt("to be filled", c -> c.condition = Condition.LACKS_STATE),
+        doubt("to be rebuilt", c -> c.condition = Condition.LACKS_STATE),
         doubt("does not vote yet", c -> c.condition = Condition.NO_VOTER),
         doubt("do not run", c -> c.hasReplicas = false),
         doubt("not caught up", c -> c.index--),

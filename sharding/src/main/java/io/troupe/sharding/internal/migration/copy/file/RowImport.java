@@ -156,8 +156,8 @@ public final class RowImport implements Closeable {
             ? List.of()
             : List.of(
                 leftOut.sum()
-                    + " outbox messages and timers of the file are left out: the store had the data of their"
-                    + " entities already, so they wait there or have taken effect"));
+                    + " outbox messages and timers of the file are left out: the store had the data"
+                    + " of their entities already, so they wait there or have taken effect"));
   }
 
   private Runnable unlessRefused(String id, Runnable task) {
@@ -208,7 +208,8 @@ public final class RowImport implements Closeable {
     }
     return () -> {
       if (known == null) {
-        throw new RefusedIdException("its history or state must stand before its outbox messages and timers");
+        throw new RefusedIdException(
+            "its history or state must stand before its outbox messages and timers");
       } else if (step.getToHoldCount() > 0) {
         store.write(id, step);
       }
@@ -241,11 +242,11 @@ public final class RowImport implements Closeable {
     }
     throw new RefusedIdException(
         held.count == 0
-            ? "the store has some of its events, so it cannot be told which of its outbox messages and"
-                + " timers have taken effect"
-            : "the store holds other outbox messages or timers for it, of an import that has not ended, or"
-                + " the file has a timer twice: drop those that `troupe entity TYPE ID` shows, and"
-                + " import again");
+            ? "the store has some of its events, so it cannot be told which of its outbox messages"
+                  + " and timers have taken effect"
+            : "the store holds other outbox messages or timers for it, of an import that has not"
+                  + " ended, or the file has a timer twice: drop those that `troupe entity TYPE ID`"
+                  + " shows, and import again");
   }
 
   private void write(String id, List<BackupRecord> receipts) {

@@ -55,7 +55,9 @@ final class ChangedBytes {
     return ids == 0
         ? List.of()
         : List.of(
-            ("events have other bytes here than in the source, in %s of the ids, such as %s. An earlier copy job has serialized them again, or their rows were changed. No copy job replaces an event: to get the stored bytes, copy into an empty store")
+            ("events have other bytes here than in the source, in %s of the ids, such as %s. An"
+                 + " earlier copy job has serialized them again, or their rows were changed. No"
+                 + " copy job replaces an event: to get the stored bytes, copy into an empty store")
                 .formatted(ids, JsonLine.shown(leastId)));
   }
 }

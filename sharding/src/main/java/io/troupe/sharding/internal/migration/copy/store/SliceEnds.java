@@ -78,7 +78,8 @@ final class SliceEnds {
     }
     return skippingProjections.stream()
         .map(name ->
-            ("the projection %s has not handled some events before its offset: let it run until a copy job no longer says so")
+            ("the projection %s has not handled some events before its offset: let it run until a"
+                 + " copy job no longer says so")
                 .formatted(JsonLine.shown(name)))
         .toList();
   }

@@ -238,8 +238,8 @@ public final class StoreDestination implements Destination {
     if (number > here.getNewest()) {
       if (!hasMendsOf(ours, theirs)) {
         throw new RefusedIdException(
-            "it was repaired here, and the source's later snapshot does not list that repair: leave it"
-                + " out, bring only its events, or undo the repair");
+            "it was repaired here, and the source's later snapshot does not list that repair: leave"
+                + " it out, bring only its events, or undo the repair");
       }
     } else if ((replaces ? !ours.equals(theirs) : number > ours.getSequenceNr())
         && (!hasMendsOf(ours, theirs) || store.hasMendedSnapshots(entity.id()))
@@ -288,8 +288,8 @@ public final class StoreDestination implements Destination {
             page -> {
               if (page.stream().anyMatch(delivery -> delivery.getHeld() == 0)) {
                 throw new RefusedIdException(
-                    "the store has some of its events, and outbox messages or timers that the later events"
-                        + " may have ended");
+                    "the store has some of its events, and outbox messages or timers that the later"
+                        + " events may have ended");
               }
             });
   }

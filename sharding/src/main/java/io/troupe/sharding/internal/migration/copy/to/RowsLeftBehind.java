@@ -54,7 +54,9 @@ public final class RowsLeftBehind {
         ? counted(sends, "outbox message") + " and " + counted(timers, "timer")
         : "%s, %s and %s"
             .formatted(
-                counted(sends, "outbox message"), counted(timers - calls, "timer"), counted(calls, "call"));
+                counted(sends, "outbox message"),
+                counted(timers - calls, "timer"),
+                counted(calls, "call"));
   }
 
   private static String counted(long count, String noun) {

@@ -413,7 +413,10 @@ public final class Events {
               + stream.getWriter()
               + ": another actor with this persistence id was faster";
     } else if (append.getAfter() < stream.getSkippedTo()) {
-      why = "a migration or a copy job has brought the numbers up to " + stream.getSkippedTo() + " since the recovery";
+      why =
+          "a migration or a copy job has brought the numbers up to "
+              + stream.getSkippedTo()
+              + " since the recovery";
     } else if (stream.getIsFenced()
         || (stream.getIsClaimed() && stream.getClaimedBy() != append.getRun())) {
       why = stream.getWasMended() ? "the entity was repaired, or " + TAKEN_OVER : TAKEN_OVER;

@@ -127,8 +127,8 @@ public final class Snapshots {
     } else if (delete.getKeepsMend() && wouldLoseMend(id, delete.getCriteria())) {
       return Replies.refused(
           Refused.Reason.NOT_NEXT,
-          "no snapshot with the entity's repair would be left, and its bad events would count again:"
-              + " keep the newest snapshot, delete the events first, or undo the repair");
+          "no snapshot with the entity's repair would be left, and its bad events would count"
+              + " again: keep the newest snapshot, delete the events first, or undo the repair");
     }
     if (delete(id, delete.getCriteria().toBuilder())) {
       changes.snapshotsChanged(id);

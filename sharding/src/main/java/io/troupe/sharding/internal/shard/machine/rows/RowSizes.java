@@ -32,6 +32,8 @@ final class RowSizes {
     return fits
         ? Optional.empty()
         : Optional.of(
-            "its reply, an outbox message or a timer has more than " + RowLimits.MAX_OBJECT_BYTES + " bytes");
+            "its reply, an outbox message or a timer has more than "
+                + RowLimits.MAX_OBJECT_BYTES
+                + " bytes");
   }
 }

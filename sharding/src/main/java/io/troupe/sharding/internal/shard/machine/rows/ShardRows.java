@@ -122,8 +122,8 @@ public final class ShardRows implements RowWriter {
               : "a command with the same key was handled before");
     } else if (key.hasSend() && receipts.mayHaveExpired(key.getSend(), rows.getSeen())) {
       return Optional.of(
-          "its command is an outbox message that was read long ago, and may have been handled before. If it"
-              + " still waits, it is delivered again");
+          "its command is an outbox message that was read long ago, and may have been handled"
+              + " before. If it still waits, it is delivered again");
     }
     return Optional.empty();
   }
