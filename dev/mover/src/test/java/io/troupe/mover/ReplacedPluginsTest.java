@@ -97,6 +97,16 @@ class ReplacedPluginsTest {
     check(settings + "\ntroupe.sharding.switch.enabled = off");
   }
 
+  @Test
+  void the_local_journal_is_not_replaced_and_no_error_recommends_that() {
+    String id = "troupe.persistence.leveldb.journal";
+    String setUp = id + ".dir = events\n";
+
+    assertThatThrownBy(() -> check(setUp)).hasMessageNotContaining("= [" + id);
+    assertThatThrownBy(() -> check(setUp + KEY + " = [" + id + "]"))
+        .hasMessageContainingAll("cannot be replaced", "Write -" + id, "troupe copy");
+  }
+
   /** JDBC's plugins are on the class path here, and so are those of Pekko and of Troupe. */
   @ParameterizedTest
   @ValueSource(

@@ -101,6 +101,10 @@ public final class ReplacedPlugins {
     for (String name : settings.replaced()) {
       if (FAMILIES.containsKey(name)) {
         ids.addAll(new TreeSet<>(FAMILIES.get(name).keySet()));
+      } else if (isLocalPlugin(name)) {
+        throw wrong(
+            "%1$s cannot be replaced, as the node's own journal has the settings of Troupe's LevelDB plugins. Write -%1$s, and bring its data with `troupe copy`"
+                .formatted(Printable.of(name)));
       } else if (name.matches("[\\w-]+([.][\\w-]+)*")
           && !name.startsWith("troupe.sharding.")
           && config.hasPath(name + ".class")) {
@@ -120,6 +124,10 @@ public final class ReplacedPlugins {
       }
     }
     return ids;
+  }
+
+  private static boolean isLocalPlugin(String id) {
+    return id.startsWith("troupe.persistence.");
   }
 
   /** A name that is no plugin leaves nothing, so the key can stay when the plugin goes. */
@@ -301,7 +309,7 @@ public final class ReplacedPlugins {
     }
     List<String> names = behind.stream().map(id -> nameOf(id, named)).distinct().toList();
     String toReplace =
-        settings.onPekko().isEmpty()
+        settings.onPekko().isEmpty() && names.stream().noneMatch(ReplacedPlugins::isLocalPlugin)
             ? " To bring the data into a new store with `troupe migrate`, set %s."
                 .formatted(lineWith(settings, "", names))
             : "";
