@@ -49,8 +49,8 @@ final class JournalIdentity {
               + " for good, move all of "
               + copy.getParent()
               + " to a safe place, and start the node empty with the same troupe.node-id. The other"
-              + " nodes then fill it, as docs/operate/recovery.md says for a lost disk. If no other"
-              + " node has its data, restore a backup");
+              + " nodes then rebuild it, as docs/operate/recovery.md says for a lost disk. If no"
+              + " other node has its data, restore a backup");
     }
   }
 

@@ -35,8 +35,7 @@ final class OldCopyGuard {
   static ReplicaCommand.Failed setAside() {
     return new ReplicaCommand.Failed(
         "the replica is set aside with its log and its state, because the group may have gone on"
-            + " from an old copy of another node's disk; see \"An old copy of a disk\" in"
-            + " docs/operate/recovery.md",
+            + " from another node's stale disk; see \"A stale disk\" in docs/operate/recovery.md",
         new SupervisorActor.StoppedFromOutside(),
         true);
   }
