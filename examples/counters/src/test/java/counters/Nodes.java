@@ -121,11 +121,10 @@ final class Nodes implements AutoCloseable {
             .method(method, BodyPublishers.noBody())
             .build();
     return http.sendAsync(request, BodyHandlers.ofString())
-        .handle(
-            (response, failure) ->
-                Optional.ofNullable(response)
-                    .filter(it -> it.statusCode() == 200)
-                    .map(it -> it.body()));
+        .handle((response, failure) ->
+            Optional.ofNullable(response)
+                .filter(it -> it.statusCode() == 200)
+                .map(it -> it.body()));
   }
 
   void kill(int node) {

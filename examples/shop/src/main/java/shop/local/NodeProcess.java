@@ -52,15 +52,14 @@ public final class NodeProcess {
   /** Runs a node until the process that has started it is gone. */
   public static void main(String[] args) {
     Thread watcher =
-        new Thread(
-            () -> {
-              try {
-                System.in.transferTo(OutputStream.nullOutputStream());
-              } catch (IOException closed) {
-                // The parent is gone, too.
-              }
-              Runtime.getRuntime().halt(0);
-            });
+        new Thread(() -> {
+          try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+          } catch (IOException closed) {
+            // The parent is gone, too.
+          }
+          Runtime.getRuntime().halt(0);
+        });
     watcher.setDaemon(true);
     watcher.start();
     Node.main(args);
