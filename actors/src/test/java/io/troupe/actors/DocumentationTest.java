@@ -248,7 +248,7 @@ class DocumentationTest {
   void every_test_that_the_map_of_traps_names_exists() throws IOException {
     Map<String, String> sources = testSources();
 
-    assertThat(NAMED_TEST.matcher(read(ROOT.resolve("docs/internals/traps.md"))).results())
+    assertThat(NAMED_TEST.matcher(read(ROOT.resolve("docs/internals/testing.md#rules"))).results())
         .hasSizeGreaterThan(50)
         .allSatisfy(named ->
             assertThat(sources)

@@ -29,7 +29,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * More of the bugs of docs/internals/traps.md: reads, restarts and compaction, size, the end of
+ * More of the bugs of docs/internals/testing.md#rules: reads, restarts and compaction, size, the end of
  * counters.
  */
 class FurtherTrapsTest {

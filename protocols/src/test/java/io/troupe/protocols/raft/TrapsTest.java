@@ -28,7 +28,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Bugs that real systems had, by the names of docs/internals/traps.md: those that one replica can
+ * Bugs that real systems had, by the names of docs/internals/testing.md#rules: those that one replica can
  * show.
  */
 class TrapsTest {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Bugs that real systems had, by the names of docs/internals/traps.md: those that one node can
+ * Bugs that real systems had, by the names of docs/internals/testing.md#rules: those that one node can
  * show.
  */
 @Tag("ci")

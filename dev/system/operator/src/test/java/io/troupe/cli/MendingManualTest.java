@@ -62,7 +62,7 @@ class MendingManualTest {
       NODES.forEach(node -> order(corrected, node, "load"));
       assertThat(order(corrected, "node-2", "read wrong")).isEqualTo("{300=100}");
       List<String> page =
-          Files.readAllLines(Path.of("../../../docs/operate/mending.md")).stream()
+          Files.readAllLines(Path.of("../../../docs/operate/repair.md")).stream()
               .map(String::strip)
               .toList();
       Iterator<String> commands =

@@ -37,7 +37,7 @@ public final class JobRoutes {
     // Takes `{survivors[]}`. Starts a job with the result `{groups[]}`. Send it to each survivor.
     router.post("/troupe/recover", this::recover);
     // Takes `{replicas}`. Starts a job that changes the number of replicas, with the result
-    // `{replicas}`. See docs/operate/growing.md.
+    // `{replicas}`. See docs/operate/scaling.md.
     router.post("/troupe/replicas", this::setReplicas);
   }
 

@@ -61,7 +61,7 @@ public final class MendRoutes {
     // Takes `{type, ids[], dropSnapshotsSince?, toEvent?, source?, before?, backup?,
     // trustUnencrypted?, takenBack?, keepTimers?, undo?}`.
     // Starts a job with the result `{changes[{id, version, before, after, notes[]}], unchanged{},
-    // refused{}}`. After a minute the result is `{expired}`. See docs/operate/mending.md.
+    // refused{}}`. After a minute the result is `{expired}`. See docs/operate/repair.md.
     router.postToRead("/troupe/mend/plan", this::plan);
     // Takes the fields of `/troupe/mend/plan`, and `versions[]` with the `version` of each id.
     // With `evenIfWritten`, an entity may lose what it has written since the plan.

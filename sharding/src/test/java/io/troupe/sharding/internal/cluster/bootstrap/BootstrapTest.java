@@ -82,7 +82,7 @@ class BootstrapTest {
 
   @Test
   void the_picture_in_the_manual_has_each_transition_and_no_other() throws IOException {
-    String page = Files.readString(Path.of("../docs/internals/founding-and-stopping.md"));
+    String page = Files.readString(Path.of("../docs/internals/bootstrap.md"));
     assertThat(
             Pattern.compile("[A-Z_]+ --> [A-Z_]+").matcher(page).results().map(MatchResult::group))
         .containsExactlyInAnyOrderElementsOf(
