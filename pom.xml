@@ -77,7 +77,7 @@
     <leveldbjni.version>1.8</leveldbjni.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <pcmind-leveldb.version>1.2</pcmind-leveldb.version>
-    <!-- Only for tests and benchmarks, with Pekko's own LevelDB plugin. -->
+    <!-- Only for tests, with Pekko's own LevelDB plugin. -->
     <iq80-leveldb.version>0.12</iq80-leveldb.version>
     <protobuf.version>4.37.1</protobuf.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -1062,7 +1062,7 @@
       </build>
     </profile>
 
-    <!-- The benchmarks bring their rivals with them, so the default build leaves them out. -->
+    <!-- The benchmarks bring their baseline with them, so the default build leaves them out. -->
     <profile>
       <id>bench</id>
       <modules>

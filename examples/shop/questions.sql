@@ -3,7 +3,7 @@ CREATE MACRO lines(file) AS TABLE
 SELECT regexp_replace(json, '"((?:[^"\\]|\\.)*)"|(-?\d[\d.eE+-]*)', '"\1\2"', 'g')::JSON AS line
 FROM read_ndjson_objects(file);
 
--- The events of a type, without those that a mend has taken back.
+-- The events of a type, without those that a repair has taken back.
 CREATE MACRO events(type) AS TABLE
 SELECT line->>'id' AS id, (line->>'sequenceNr')::BIGINT AS sequenceNr, line->>'time' AS time,
        line->>'class' AS class, line->'event' AS event

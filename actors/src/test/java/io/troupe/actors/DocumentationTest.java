@@ -7,11 +7,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the links to and between the project's pages, and the code and tests that they show. */
+/** Checks the links to and between the project's pages, and the code that they show. */
 class DocumentationTest {
   private static final Path ROOT = Path.of("..");
 
@@ -56,8 +54,6 @@ class DocumentationTest {
           "app",
           "dev/demo");
 
-  private static final Pattern NAMED_TEST =
-      Pattern.compile("`(\\w+(?:Test|Contract))(?:\\.(\\w+?)(?:_?…)?)?`");
 
   static List<Path> pages() throws IOException {
     try (Stream<Path> top = Files.list(ROOT);
@@ -243,23 +239,6 @@ class DocumentationTest {
     }
   }
 
-  /** Names end in "…" where the rest is left out. */
-  @Test
-  void every_test_that_the_map_of_traps_names_exists() throws IOException {
-    Map<String, String> sources = testSources();
-
-    assertThat(NAMED_TEST.matcher(read(ROOT.resolve("docs/internals/testing.md#rules"))).results())
-        .hasSizeGreaterThan(50)
-        .allSatisfy(named ->
-            assertThat(sources)
-                .as(named.group())
-                .hasEntrySatisfying(
-                    named.group(1),
-                    source ->
-                        assertThat(source)
-                            .contains(method(Optional.ofNullable(named.group(2)).orElse("")))));
-  }
-
   private static List<MatchResult> blocks(String language, Path page) {
     return Pattern.compile("(?s)```" + language + "\n(.*?)```")
         .matcher(read(page))
@@ -312,22 +291,6 @@ class DocumentationTest {
       }
     }
     return rest.toString();
-  }
-
-  private static String method(String name) {
-    return name.isEmpty() ? "class " : "  void " + name;
-  }
-
-  /** By class; classes of one name in several modules are taken together. */
-  private static Map<String, String> testSources() throws IOException {
-    Map<String, String> sources = new HashMap<>();
-    for (Path file : sources()) {
-      String name = file.getFileName().toString();
-      if (name.matches("\\w+(Test|Contract)\\.java")) {
-        sources.merge(name.replace(".java", ""), read(file), String::concat);
-      }
-    }
-    return sources;
   }
 
   private static String read(Path page) {

@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The traps P1 to P18 as far as they concern one decision: see {@code docs/internals/testing.md#rules}. */
+/** Bugs that real systems had, as far as they concern one decision. */
 class PaxosTrapsTest {
   @Test
   void p1_a_proposer_that_crashed_between_its_phases_never_uses_that_ballot_again() {

@@ -28,10 +28,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * More of the bugs of docs/internals/testing.md#rules: reads, restarts and compaction, size, the end of
- * counters.
- */
+/** More bugs that real systems had: reads, restarts and compaction, size, the end of counters. */
 class FurtherTrapsTest {
   @Test
   void r4_reads_that_come_during_a_round_neither_change_it_nor_get_lost() {

@@ -27,10 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/**
- * Bugs that real systems had, by the names of docs/internals/testing.md#rules: those that one replica can
- * show.
- */
+/** Bugs that real systems had, and that one replica can show. */
 class TrapsTest {
   @Test
   void r1_an_entry_of_an_earlier_term_is_not_committed_by_counting_replicas() {

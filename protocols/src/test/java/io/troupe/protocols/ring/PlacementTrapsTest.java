@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The bugs of other planners: H6 to H10, H20 and H21 of docs/internals/testing.md#rules. */
+/** The bugs of other planners. */
 class PlacementTrapsTest {
   private static final ShardPlanner PLANNER = new ShardPlanner(KeySpace.of(257), 3);
 

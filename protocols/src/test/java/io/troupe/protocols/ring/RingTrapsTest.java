@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The bugs of other rings and tables: H1 to H5, H19 and H22 of docs/internals/testing.md#rules. */
+/** The bugs of other rings and tables. */
 class RingTrapsTest {
   private static final ShardPlanner PLANNER = new ShardPlanner(KeySpace.of(257), 3);
 

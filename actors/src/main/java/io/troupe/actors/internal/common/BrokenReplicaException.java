@@ -23,7 +23,7 @@ public final class BrokenReplicaException extends IllegalStateException {
             + " stopped, also after a restart, until "
             + mark
             + " is deleted. Before that, compare what the nodes hold, and save their data"
-            + " directories; see \"A broken replica\" in docs/operate/operations.md",
+            + " directories; see \"A broken replica\" in docs/operate/recovery.md",
         cause);
   }
 

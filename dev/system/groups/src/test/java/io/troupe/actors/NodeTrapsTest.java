@@ -19,10 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Bugs that real systems had, by the names of docs/internals/testing.md#rules: those that one node can
- * show.
- */
+/** Bugs that real systems had, and that one node can show. */
 @Tag("ci")
 class NodeTrapsTest {
   @TempDir Path directory;

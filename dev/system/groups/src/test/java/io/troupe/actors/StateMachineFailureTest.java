@@ -96,7 +96,7 @@ class StateMachineFailureTest {
           .tell(new LogReply.Persisted(1_000_000)); // a write that was never issued
 
       assertThat(TestNode.failure(node.group))
-          .contains("write 1000000 was confirmed", mark.toString(), "docs/operate/operations.md");
+          .contains("write 1000000 was confirmed", mark.toString(), "docs/operate/recovery.md");
     }
     try (TestNode node = new TestNode(directory, "")) {
       assertThat(TestNode.failure(node.group)).contains("failed in an earlier run");
