@@ -16,7 +16,7 @@ import scala.concurrent.Future
 import scala.concurrent.duration._
 
 /** Starts, on one node, a projection that adds up the transfers of all wallets. */
-final class Turnover(system: ActorSystem[_]) {
+final class Turnover(system: ActorSystem[?]) {
   private implicit val timeout: Timeout = 1.minute
 
   private val sharding = ReplicatedSharding.get(system)

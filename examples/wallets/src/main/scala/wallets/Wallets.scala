@@ -12,7 +12,7 @@ import scala.jdk.CollectionConverters._
 import scala.jdk.FutureConverters._
 
 /** Starts the wallets on one node, and has the calls that its routes would make. */
-final class Wallets(system: ActorSystem[_]) {
+final class Wallets(system: ActorSystem[?]) {
   import system.executionContext
 
   private implicit val timeout: Timeout = 1.minute
