@@ -75,6 +75,9 @@ public final class StateDirectory {
     }
     requireFormat(directory.resolve(MARKER));
     settle(directory);
+    if (!Files.isDirectory(files)) {
+      throw JournalDamage.of(files, "is missing");
+    }
     Ingestion.deleteLeftovers(files);
     // This loads the native library, which the constants of the database's class need.
     Handle handle = Handle.open(files, options, Handle.Mode.WRITE);

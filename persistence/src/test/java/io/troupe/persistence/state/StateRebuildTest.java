@@ -75,6 +75,19 @@ class StateRebuildTest {
     assertThat(entries()).isEqualTo(written);
   }
 
+  @Test
+  void a_lost_directory_of_files_is_damage_that_a_rebuild_ends() throws IOException {
+    fill();
+    Files.move(directory.resolve("db"), directory.resolve("elsewhere"));
+
+    assertThatThrownBy(this::entries)
+        .isInstanceOf(JournalException.Damaged.class)
+        .hasMessageContaining("is missing");
+    rebuild(List.of());
+
+    assertThat(entries()).isEmpty();
+  }
+
   private void rebuild(List<byte[]> prefixes) throws IOException {
     StateDirectory.rebuild(directory, "damaged-1", prefixes, StateOptions.ofBuffer(BUFFER_BYTES));
   }
