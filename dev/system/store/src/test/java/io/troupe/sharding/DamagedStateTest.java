@@ -1,4 +1,6 @@
 package io.troupe.sharding;
+import java.util.Map;
+import java.util.LinkedHashMap;
 
 import static io.troupe.sharding.StoredAccounts.NODES;
 import static io.troupe.testkit.multijvm.Waiting.get;
@@ -163,7 +165,7 @@ class DamagedStateTest {
               .orElseThrow();
       accounts.cluster.stop("node-1");
       accounts.depositUntilCompacted(
-          List.of("node-2", "node-3"), stale + 10 * StoredAccounts.ACCOUNTS);
+          List.of("node-2", "node-3"), stale + 30 * StoredAccounts.ACCOUNTS);
       accounts.cluster.stop("node-2");
       accounts.cluster.stop("node-3");
       damageOnly(0, states.get(1));
@@ -181,7 +183,7 @@ class DamagedStateTest {
   @Tag("full")
   void the_last_node_serves_the_shards_that_its_damage_does_not_touch() throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, SCAN)) {
-      accounts.depositUntilCompacted(NODES, 10 * StoredAccounts.ACCOUNTS);
+      accounts.depositUntilCompacted(NODES, 30 * StoredAccounts.ACCOUNTS);
       NodeId survivor = accounts.store("node-1").run().self();
       Path state = stopAll(accounts).get(0);
       damageOnly(1, state);
@@ -211,6 +213,7 @@ class DamagedStateTest {
 
   /** Flips one bit in a table, at a place where that touches one shard and no other. */
   private static void damageOnly(int shard, Path state) throws IOException {
+    moveIntoOwnTable(shard, state);
     for (Path table : tables(state)) {
       for (long at = 100; at < Files.size(table); at += 1024) {
         flipBit(table, at);
@@ -221,6 +224,24 @@ class DamagedStateTest {
       }
     }
     throw new AssertionError("no block belongs to shard " + shard + " alone");
+  }
+
+  /** In a store as small as this one, each block of a table has rows of several shards. */
+  private static void moveIntoOwnTable(int shard, Path state) throws IOException {
+    byte[] from = new ShardKeys(shard).all();
+    Map<byte[], byte[]> rows = new LinkedHashMap<>();
+    try (StateDatabase database = StateDirectory.open(state, StateOptions.ofBuffer(64 << 10))) {
+      database.scan(
+          from,
+          from,
+          (key, value) -> {
+            byte[] bytes = new byte[value.remaining()];
+            value.get(bytes);
+            rows.put(key.clone(), bytes);
+            return true;
+          });
+      database.replace(from, new ShardKeys(shard + 1).all(), rows::forEach);
+    }
   }
 
   private static boolean isWhole(Path state, int shard) {
