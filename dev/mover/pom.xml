@@ -145,9 +145,21 @@
     <profile>
       <id>pekko2</id>
       <properties>
-        <!-- The plugin's pool and the driver ask for different versions of Reactor and Netty. -->
+        <!-- The plugin's pool and the driver ask for different versions of Reactor. -->
         <enforcer.skipRules>dependencyConvergence</enforcer.skipRules>
       </properties>
+      <dependencyManagement>
+        <dependencies>
+          <!-- The driver's Netty must match the netty-handler that the parent chooses. -->
+          <dependency>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-bom</artifactId>
+            <version>${netty.version}</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
       <dependencies>
         <dependency>
           <groupId>org.apache.pekko</groupId>
