@@ -53,7 +53,7 @@ public final class DeliveryRoutes {
     // Takes `?limit=50&from=F`, and the filters `type`, `receiver`, `sender`, `kind`, `call` and
     // `cause`.
     // Answers `{deliveries[], more, next, silentShards[]}`: the stuck [outbox messages and
-    // timers](#sends-and-timers) of the whole store.
+    // timers](#outbox-messages-and-timers) of the whole store.
     router.get("/troupe/deliveries", Access.DATA, call -> list(call, false));
     // As `GET /troupe/deliveries`, also for those that are young or not yet due.
     router.get("/troupe/deliveries/all", Access.DATA, call -> list(call, true));

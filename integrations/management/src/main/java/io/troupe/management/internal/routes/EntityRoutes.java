@@ -87,7 +87,7 @@ public final class EntityRoutes {
     // state](#the-present-state) of a running entity.
     router.get("/troupe/entity/present", Access.DATA, this::present);
     // Takes `?type=T&id=I&from=F&limit=100`. Answers `{deliveries[], next}`: the entity's [outbox
-    // messages and timers](#sends-and-timers).
+    // messages and timers](#outbox-messages-and-timers).
     router.get("/troupe/entity/deliveries", Access.DATA, this::deliveries);
     // Takes `?type=T&id=I&event=N`. Answers `{sequenceNr, state, before}`: the [recovered
     // states](#recovered-states) after and before an event, or without `event` the present state.
