@@ -54,7 +54,6 @@ class DocumentationTest {
           "app",
           "dev/demo");
 
-
   static List<Path> pages() throws IOException {
     try (Stream<Path> top = Files.list(ROOT);
         Stream<Path> docs = Files.walk(ROOT.resolve("docs"));

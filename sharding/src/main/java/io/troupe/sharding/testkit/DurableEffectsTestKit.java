@@ -202,7 +202,7 @@ public final class DurableEffectsTestKit<M, E, S> {
     } catch (Exception e) { // serializers throw checked exceptions, too
       throw new IllegalArgumentException(
           ("the command of an outbox message or a timer, with the manifest %s, cannot be"
-               + " deserialized, so it would never arrive: fix its class or its serializer (%s)")
+                  + " deserialized, so it would never arrive: fix its class or its serializer (%s)")
               .formatted(Printable.of(command.getManifest()), e),
           e);
     }

@@ -1,6 +1,4 @@
 package io.troupe.sharding;
-import java.util.Map;
-import java.util.LinkedHashMap;
 
 import static io.troupe.sharding.StoredAccounts.NODES;
 import static io.troupe.testkit.multijvm.Waiting.get;
@@ -19,7 +17,9 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;

@@ -109,7 +109,7 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
   private String whyNone() {
     if (isDrop()) {
       return "none of these outbox messages and timers waits. They may have been delivered,"
-                 + " cancelled or dropped; `troupe deliveries` lists those that are stuck";
+          + " cancelled or dropped; `troupe deliveries` lists those that are stuck";
     }
     return "no such call waits for an outcome"
         + (action == DropDelivery.Action.RETRY ? ", or its kind is paused" : "")

@@ -185,7 +185,7 @@ public final class MigrationStatus {
             ? "run `troupe migrate start` again, which was refused: "
                 + record.getRequest().getFailure()
             : "wait until the migration has copied the data: `troupe migrate start` shows its"
-                  + " progress";
+                + " progress";
       }
       case FOLLOWING -> {
         if (hasRefused) {

@@ -253,7 +253,7 @@ public final class StoreNode implements Extension {
     String more =
         migrationGate.isEnabled() && bootstrap.awaitsCommand()
             ? ". To keep the data of the plugins in troupe.sharding.switch.replaces, bootstrap the"
-                  + " cluster with `troupe migrate start`"
+                + " cluster with `troupe migrate start`"
             : "";
     return bootstrap.waitsFor().stream().map(reason -> reason + more).toList();
   }

@@ -434,8 +434,8 @@ final class EntityPlan {
     return events.isEmpty()
         ? ""
         : ("; the events %s count again, but a projection that has reached them since that repair"
-               + " has skipped them for good: add them to its read model with a command of your"
-               + " own")
+                + " has skipped them for good: add them to its read model with a command of your"
+                + " own")
             .formatted(String.join(",", events));
   }
 

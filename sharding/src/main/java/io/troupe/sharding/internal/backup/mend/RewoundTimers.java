@@ -86,8 +86,8 @@ final class RewoundTimers {
             .collect(Collectors.joining(", "));
     return new Refusal(
         ("what the repair takes back may have made its %s%s, which would still take effect: drop"
-             + " each with `troupe deliveries drop TYPE ID NUMBER`, or let all go on with"
-             + " --keep-timers")
+                + " each with `troupe deliveries drop TYPE ID NUMBER`, or let all go on with"
+                + " --keep-timers")
             .formatted(
                 named,
                 rewound.size() > MAX_NAMED

@@ -99,9 +99,9 @@ public final class InnerBehavior {
             changes.other(
                 Behavior.start(Behaviors.intercept(() -> interceptor, layer.nested()), context),
                 ("its interceptor %s would not see commands with a key, outbox messages and timers."
-                     + " If it need not, write Behaviors.intercept(interceptor,"
-                     + " DurableEffects.around(behavior)); else move its work into the command"
-                     + " handler")
+                        + " If it need not, write Behaviors.intercept(interceptor,"
+                        + " DurableEffects.around(behavior)); else move its work into the command"
+                        + " handler")
                     .formatted(interceptor.getClass().getName())));
   }
 

@@ -53,7 +53,7 @@ public final class SecondStore {
     Path file = host.directory(FILE);
     String finding =
         ("This node has bootstrapped a second store at %s: the store that was bootstrapped at %s,"
-             + " with the voters %s, counts it as a member")
+                + " with the voters %s, counts it as a member")
             .formatted(
                 Instant.ofEpochMilli(ownFoundedMillis),
                 Instant.ofEpochMilli(first.foundedMillis()),

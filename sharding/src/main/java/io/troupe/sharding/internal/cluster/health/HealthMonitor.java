@@ -542,7 +542,7 @@ public final class HealthMonitor {
       return String.join("; ", work);
     }
     return ("node %s has not heard from the group ring: the cluster is not bootstrapped yet, or"
-                + " most of its nodes are stopped or cut off")
+            + " most of its nodes are stopped or cut off")
         .formatted(self);
   }
 

@@ -143,7 +143,7 @@ public final class WriteOutbox<M> implements Outbox<M> {
     if (rows.getSendsCount() + rows.getTimersCount() >= RowLimits.MAX_ROWS) {
       throw new IllegalArgumentException(
           ("a write has more than %d outbox messages and changes of timers: make some of them in"
-               + " later commands, for example by an outbox message to the entity itself")
+                  + " later commands, for example by an outbox message to the entity itself")
               .formatted(RowLimits.MAX_ROWS));
     }
   }

@@ -243,10 +243,10 @@ public final class RowImport implements Closeable {
     throw new RefusedIdException(
         held.count == 0
             ? "the store has some of its events, so it cannot be told which of its outbox messages"
-                  + " and timers have taken effect"
+                + " and timers have taken effect"
             : "the store holds other outbox messages or timers for it, of an import that has not"
-                  + " ended, or the file has a timer twice: drop those that `troupe entity TYPE ID`"
-                  + " shows, and import again");
+                + " ended, or the file has a timer twice: drop those that `troupe entity TYPE ID`"
+                + " shows, and import again");
   }
 
   private void write(String id, List<BackupRecord> receipts) {

@@ -79,7 +79,7 @@ final class SliceEnds {
     return skippingProjections.stream()
         .map(name ->
             ("the projection %s has not handled some events before its offset: let it run until a"
-                 + " copy job no longer says so")
+                    + " copy job no longer says so")
                 .formatted(JsonLine.shown(name)))
         .toList();
   }
