@@ -15,7 +15,7 @@ record DegradedShards(List<Replicas> shards, int total) {
   private static final List<String> NUMBERS =
       List.of("none", "one", "two", "three", "four", "five", "six", "seven");
 
-  /** How many of a shard's replicas are healthy, and how many the shard has. */
+  /** The numbers of the healthy replicas of a shard, and of all its replicas. */
   record Replicas(int healthy, int all) {}
 
   /** Returns a sentence without its full stop; empty if no shard lacks a replica. */
