@@ -1,4 +1,6 @@
 package io.troupe.sharding.spi;
+import java.util.function.Function;
+import io.troupe.sharding.internal.entity.views.Matches;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.EntityPage;
@@ -242,9 +244,7 @@ public final class StoredViews {
   public CompletionStage<Found<Row>> find(Summary view, String text, int limit, Set<String> first) {
     return keysOf(view)
         .find(new Spellings(text), limit, first)
-        .thenApply(it ->
-            new Found<>(
-                it.items().stream().map(this::row).toList(), it.beginnings(), it.isComplete()));
+        .thenApply(matches -> found(matches, this::row));
   }
 
   /**
@@ -255,7 +255,12 @@ public final class StoredViews {
       Optional<String> type, String text, int limit, Set<String> first) {
     return new IdSearch(reads, type)
         .find(new Spellings(text), limit, first)
-        .thenApply(it -> new Found<>(it.items(), it.beginnings(), it.isComplete()));
+        .thenApply(matches -> found(matches, id -> id));
+  }
+
+  private static <S, T> Found<T> found(Matches<S> matches, Function<S, T> item) {
+    return new Found<>(
+        matches.items().stream().map(item).toList(), matches.beginnings(), matches.isComplete());
   }
 
   /**

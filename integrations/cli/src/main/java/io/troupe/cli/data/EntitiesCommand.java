@@ -84,7 +84,7 @@ public final class EntitiesCommand implements Callable<Integer> {
   @Option(
       names = "--write-ids",
       paramLabel = "FILE",
-      description = "With TYPE and --failing: write the ids to a new file, for `troupe mend`.")
+      description = "With TYPE and --failing: write the ids to a new file, for a repair.")
   private @Nullable Path idFile;
 
   /** Gives {@code --failing} and {@code --prefix} the empty TYPE, which stands for all types. */

@@ -32,7 +32,7 @@ public sealed class UnreadableBackupException extends IOException {
       super(
           object,
           "is not encrypted, but a key file is given: it was replaced, or is older than the"
-              + " encryption. If you trust it, read it without a key file, or give `troupe mend`"
+              + " encryption. If you trust it, read it without a key file, or give the repair"
               + " the option --trust-unencrypted");
     }
   }

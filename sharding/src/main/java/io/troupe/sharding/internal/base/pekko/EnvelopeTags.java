@@ -1,10 +1,11 @@
 package io.troupe.sharding.internal.base.pekko;
+import org.jspecify.annotations.Nullable;
 
 import io.troupe.persistence.internal.pekko.PekkoFeature;
 import io.troupe.persistence.internal.pekko.PekkoVersion;
 import java.lang.reflect.Constructor;
 import java.util.List;
-import java.util.Optional;
+
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.typed.EventEnvelope;
@@ -14,10 +15,11 @@ import scala.jdk.javaapi.CollectionConverters;
 public final class EnvelopeTags {
   private static final int FIELDS_WITH_TAGS = 11;
 
-  private static final Optional<Constructor<?>> WITH_TAGS =
+  private static final @Nullable Constructor<?> WITH_TAGS =
       Stream.of(EventEnvelope.class.getConstructors())
           .filter(it -> it.getParameterCount() == FIELDS_WITH_TAGS)
-          .findAny();
+          .findAny()
+          .orElse(null);
 
   private EnvelopeTags() {}
 
@@ -33,13 +35,13 @@ public final class EnvelopeTags {
   /** Returns the envelope with these tags; on Pekko 1, as it is. */
   @SuppressWarnings("unchecked") // it has the same event
   public static <E> EventEnvelope<E> with(EventEnvelope<E> plain, List<String> tags) {
-    if (tags.isEmpty() || WITH_TAGS.isEmpty()) {
+    if (tags.isEmpty() || WITH_TAGS == null) {
       return plain;
     }
     try {
       return (EventEnvelope<E>)
           WITH_TAGS
-              .get()
+              
               .newInstance(
                   plain.offset(),
                   plain.persistenceId(),

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The index that Pekko's queries give: it knows only the tags that the user names. */
 final class QueryIndex {
   private static final int IDS_IN_PAGE = 10_000;
-  private static final String FIX = "name them with `troupe copy --ids` (CopySource.withIds)";
+  private static final String FIX = "name them with --ids in a copy job (CopySource.withIds)";
 
   private static final int QUERIES_MADE_AT_ONCE = 512;
   private static final int QUERIES_RUN_AT_ONCE = 16;

@@ -87,7 +87,7 @@ class ForeignNodeFilterTest {
     assertThat(node.refusal(hello("d", ""))).isEmpty();
 
     assertThat(node.refusal(new Visitor(new NodeId("d"), "at-d", 1, "", false, true))).isPresent();
-    assertThat(node.problems()).map(Finding::line).singleElement().asString().contains("a clone");
+    assertThat(node.problems()).map(Finding::line).singleElement().asString().contains("clones");
   }
 
   @Test
