@@ -128,7 +128,9 @@ class UnusualSourcesTest {
     try (ShopNode next =
         ShopNode.onTroupe(
             url, data, "jdbc-journal.class = \"" + OwnJournal.class.getName() + "\"")) {
-      assertThat(next.start().refused()).isEmpty();
+      Migration started = next.start();
+      assertThat(started.refused()).isEmpty();
+      assertThat(started.warnings().getFirst()).contains("no fence", "jdbc-journal", "its class");
       done(next.cutOver(Option.UNVERIFIED));
 
       assertThat(next.ledgers().recover(ANNA).amounts().split(" ")).hasSize(811);

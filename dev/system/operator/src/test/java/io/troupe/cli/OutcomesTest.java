@@ -194,7 +194,8 @@ class OutcomesTest {
         "200 | {'state':'done','result':{'refused':{'A':'differs'}}} | 1 | except the 1 ids",
         "404 | {'detail':'no such job'}               | 4 | forgotten the job j1",
         "401 | {'detail':'another token'}             | 4 | has begun",
-        "0   | -                                      | 4 | its end is unknown"
+        "0   | -                                      | 4 | its end is unknown",
+        "0   | -                                      | 4 | has ended, repeat the command"
       })
   void a_job_that_is_not_done(int status, String body, int exitCode, String words) {
     node.on("/import", 202, RUNNING).on("/jobs/j1", status, body);

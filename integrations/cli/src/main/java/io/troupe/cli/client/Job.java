@@ -60,7 +60,7 @@ public final class Job {
 
   private Optional<String> look(Printer out) throws CommandFailure {
     Request request = Request.get("/jobs/" + Request.encoded(id));
-    Answer answer = node.answerTo(request);
+    Answer answer = answerTo(request);
     if (answer.status() == 404) {
       throw new CommandFailure(
           ExitCode.UNKNOWN,
@@ -76,6 +76,20 @@ public final class Job {
           : new CommandFailure(ExitCode.UNKNOWN, "the job " + id + " has begun: " + e.getMessage());
     }
     return isRunning() ? Optional.of(progress(latest, out::timedStep)) : Optional.empty();
+  }
+
+  /** Only the node of the job knows the job, so the advice to ask another node would mislead. */
+  private Answer answerTo(Request request) throws CommandFailure {
+    try {
+      return node.answerTo(request);
+    } catch (CommandFailure e) {
+      throw e.exitCode() == ExitCode.UNAVAILABLE
+          ? new CommandFailure(
+              ExitCode.UNAVAILABLE,
+              "%s, which runs the job, does not answer. If that node has ended, repeat the command"
+                  .formatted(node.address()))
+          : e;
+    }
   }
 
   private interface StepText {

@@ -79,6 +79,9 @@ final class ForwardCopy {
     ChangedIds changed = idsOf(rows, now.getRefusedMap().keySet(), retriesRefused);
     Refusals refusals = new Refusals("See to their cause in the database");
     List<String> warnings = new ArrayList<>(now.getWarningsList());
+    if (marks.logs().isEmpty()) {
+      database.tables().warningWithoutTriggers().ifPresent(warnings::addFirst);
+    }
     if (isWhole || !changed.isEmpty()) {
       Copies.Round round =
           new Copies.Round(

@@ -191,11 +191,13 @@ final class R2dbcSettings {
     return config.hasPath(key) ? config.getDuration(key) : Duration.ofMinutes(5);
   }
 
-  /** Returns whether the plugin fills further columns or tables by code. */
-  boolean writesMore() {
+  /** Returns the key because of which the plugin writes further columns or tables. */
+  Optional<String> keyOfFurtherWrites() {
+    String fromSnapshot = "start-from-snapshot.enabled";
     return Stream.of("additional-columns", "change-handler")
-            .anyMatch(key -> plugin.hasPath(key) && !plugin.getObject(key).isEmpty())
-        || text(plugin, "start-from-snapshot.enabled").matches("on|true|yes");
+        .filter(key -> plugin.hasPath(key) && !plugin.getObject(key).isEmpty())
+        .findFirst()
+        .or(() -> Optional.of(fromSnapshot).filter(key -> text(plugin, key).matches("on|true|yes")));
   }
 
   /** Returns how far back a projection looks for late events, and keeps what it has handled. */

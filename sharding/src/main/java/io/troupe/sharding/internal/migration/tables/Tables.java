@@ -163,6 +163,19 @@ public final class Tables implements AutoCloseable {
         .findFirst();
   }
 
+  /** Returns a warning if the kind or the settings of a plugin rule out {@link #changeLogs}. */
+  public Optional<String> warningWithoutTriggers() {
+    return Stream.of(PluginKind.values())
+        .flatMap(kind -> idsOf(kind).stream())
+        .flatMap(id ->
+            obstacle(id, Use.WRITING)
+                .map(why ->
+                    "the migration has no triggers and no fence, as Troupe cannot write the tables of %s itself: %s"
+                        .formatted(id, why))
+                .stream())
+        .findFirst();
+  }
+
   /** Returns a new change log for each plugin; none unless all can have one. */
   public List<ChangeLog> changeLogs() {
     List<ChangeLog> logs = new ArrayList<>();
@@ -212,9 +225,11 @@ public final class Tables implements AutoCloseable {
   private Optional<String> obstacle(String id, Use use) {
     if (isR2dbc(id)) {
       R2dbcSettings settings = new R2dbcSettings(config, id);
-      return use == Use.WRITING && settings.writesMore()
-          ? Optional.of("it fills further columns or tables by code")
-          : settings.obstacle(system.dynamicAccess().classLoader());
+      return settings
+          .keyOfFurtherWrites()
+          .filter(_ -> use == Use.WRITING)
+          .map("it writes further columns or tables, because of "::concat)
+          .or(() -> settings.obstacle(system.dynamicAccess().classLoader()));
     }
     String className = config.getString(id + ".class");
     if (!className.equals(JDBC + "state.JdbcDurableStateStoreProvider") && !knowsDao(config, id)) {
