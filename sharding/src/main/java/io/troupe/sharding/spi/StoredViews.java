@@ -1,6 +1,4 @@
 package io.troupe.sharding.spi;
-import java.util.function.Function;
-import io.troupe.sharding.internal.entity.views.Matches;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.EntityPage;
@@ -9,6 +7,7 @@ import io.troupe.sharding.internal.base.ViewKeys;
 import io.troupe.sharding.internal.entity.views.Cursors;
 import io.troupe.sharding.internal.entity.views.IdSearch;
 import io.troupe.sharding.internal.entity.views.KeySearch;
+import io.troupe.sharding.internal.entity.views.Matches;
 import io.troupe.sharding.internal.entity.views.PageRequest;
 import io.troupe.sharding.internal.entity.views.Spellings;
 import io.troupe.sharding.internal.entity.views.ViewReads;
@@ -28,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 

@@ -215,7 +215,8 @@ class OldCopiesTest {
       putBack(node);
     }
     List.of(C, B, A).forEach(cluster::startUnready);
-    awaitProblem(C, "node-1 was started on a stale", "node-2 was started on a stale", "troupe recover");
+    awaitProblem(
+        C, "node-1 was started on a stale", "node-2 was started on a stale", "troupe recover");
   }
 
   /** The copy is that of a crash, as a snapshot of a volume is. */

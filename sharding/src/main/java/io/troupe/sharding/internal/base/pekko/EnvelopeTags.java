@@ -1,14 +1,13 @@
 package io.troupe.sharding.internal.base.pekko;
-import org.jspecify.annotations.Nullable;
 
 import io.troupe.persistence.internal.pekko.PekkoFeature;
 import io.troupe.persistence.internal.pekko.PekkoVersion;
 import java.lang.reflect.Constructor;
 import java.util.List;
-
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.typed.EventEnvelope;
+import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** The tags in the envelopes of queries by slices, which only Pekko 2 has. */
@@ -40,20 +39,18 @@ public final class EnvelopeTags {
     }
     try {
       return (EventEnvelope<E>)
-          WITH_TAGS
-              
-              .newInstance(
-                  plain.offset(),
-                  plain.persistenceId(),
-                  plain.sequenceNr(),
-                  plain.eventOption(),
-                  plain.timestamp(),
-                  plain.eventMetadata(),
-                  plain.entityType(),
-                  plain.slice(),
-                  /* filtered */ false,
-                  /* source */ "",
-                  CollectionConverters.asScala(tags).toSet());
+          WITH_TAGS.newInstance(
+              plain.offset(),
+              plain.persistenceId(),
+              plain.sequenceNr(),
+              plain.eventOption(),
+              plain.timestamp(),
+              plain.eventMetadata(),
+              plain.entityType(),
+              plain.slice(),
+              /* filtered */ false,
+              /* source */ "",
+              CollectionConverters.asScala(tags).toSet());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("an envelope with tags cannot be made: " + e, e);
     }

@@ -197,7 +197,8 @@ final class R2dbcSettings {
     return Stream.of("additional-columns", "change-handler")
         .filter(key -> plugin.hasPath(key) && !plugin.getObject(key).isEmpty())
         .findFirst()
-        .or(() -> Optional.of(fromSnapshot).filter(key -> text(plugin, key).matches("on|true|yes")));
+        .or(() ->
+            Optional.of(fromSnapshot).filter(key -> text(plugin, key).matches("on|true|yes")));
   }
 
   /** Returns how far back a projection looks for late events, and keeps what it has handled. */
