@@ -1,4 +1,5 @@
 package io.troupe.actors;
+import io.troupe.actors.spi.FailedStart;
 
 import static java.util.Objects.requireNonNull;
 
@@ -210,7 +211,7 @@ public final class Troupe implements Extension {
 
     @Override
     public Troupe createExtension(ActorSystem<?> system) {
-      return new Troupe(system);
+      return FailedStart.guard(system, () -> new Troupe(system));
     }
   }
 }

@@ -1,4 +1,5 @@
 package io.troupe.sharding.internal.migration;
+import io.troupe.sharding.internal.migration.tables.Tables;
 
 import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.migration.copy.Copies;
@@ -80,7 +81,11 @@ final class ForwardCopy {
     Refusals refusals = new Refusals("See to their cause in the database");
     List<String> warnings = new ArrayList<>(now.getWarningsList());
     if (marks.logs().isEmpty()) {
-      database.tables().warningWithoutTriggers().ifPresent(warnings::addFirst);
+      database
+          .tables()
+          .obstacle(Tables.Use.WRITING)
+          .map("the migration has no triggers and no fence. Troupe needs the tables for these, but "::concat)
+          .ifPresent(warnings::addFirst);
     }
     if (isWhole || !changed.isEmpty()) {
       Copies.Round round =

@@ -1,4 +1,5 @@
 package io.troupe.sharding.internal.node;
+import io.troupe.actors.spi.FailedStart;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.ReplicaHost;
@@ -24,6 +25,10 @@ public final class AutoStart extends ExtensionId<Extension> {
 
   @Override
   public Extension createExtension(ActorSystem<?> system) {
+    return FailedStart.guard(system, () -> start(system));
+  }
+
+  private static Extension start(ActorSystem<?> system) {
     // Checks the settings, whichever of Troupe's extensions Pekko loads first.
     ReplicaHost.get(system);
     Config config = system.settings().config();

@@ -1,4 +1,5 @@
 package io.troupe.sharding.internal.switching;
+import io.troupe.actors.spi.FailedStart;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
@@ -49,24 +50,28 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
       new AbstractExtensionId<>() {
         @Override
         public Extension createExtension(ExtendedActorSystem system) {
-          SwitchSettings settings = SwitchSettings.read(system.settings().config());
-          if (settings.isEnabled()) {
-            StoreContract.SWITCH.require(system);
-            try {
-              replacePlugins(system, settings);
-              enterAll(system, settings);
-              holdRecoveries(system, settings);
-            } catch (IllegalAccessException denied) {
-              throw new TroupeConfigurationException(
-                  "Troupe refuses troupe.sharding.switch.replaces, because Java lets it set no"
-                      + " final field of Pekko: "
-                      + PekkoFeature.ALLOW_FINAL_FIELDS,
-                  denied);
-            }
-          }
-          return new Extension() {};
+          return FailedStart.guard(system, () -> carryOut(system));
         }
       };
+
+  private static Extension carryOut(ExtendedActorSystem system) {
+    SwitchSettings settings = SwitchSettings.read(system.settings().config());
+    if (settings.isEnabled()) {
+      StoreContract.SWITCH.require(system);
+      try {
+        replacePlugins(system, settings);
+        enterAll(system, settings);
+        holdRecoveries(system, settings);
+      } catch (IllegalAccessException denied) {
+        throw new TroupeConfigurationException(
+            "Troupe refuses troupe.sharding.switch.replaces, because Java lets it set no"
+                + " final field of Pekko: "
+                + PekkoFeature.ALLOW_FINAL_FIELDS,
+            denied);
+      }
+    }
+    return new Extension() {};
+  }
 
   @Override
   public AbstractExtensionId<Extension> lookup() {

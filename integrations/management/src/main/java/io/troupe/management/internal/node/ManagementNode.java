@@ -1,4 +1,5 @@
 package io.troupe.management.internal.node;
+import io.troupe.actors.spi.FailedStart;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -145,7 +146,7 @@ public final class ManagementNode implements Extension {
 
     @Override
     public ManagementNode createExtension(ActorSystem<?> system) {
-      return new ManagementNode(system);
+      return FailedStart.guard(system, () -> new ManagementNode(system));
     }
   }
 }

@@ -199,10 +199,25 @@ public final class Copies {
   public SourceIndex indexOf(CopySource source, Tables tables) {
     SourceIndex index = SourceIndex.of(system, source, tables);
     KnownJournal.requireAllIds(system, source);
-    if (!index.knowsTags() && source.tags().isEmpty()) {
+    if (index.knowsTags()) {
+      return index;
+    }
+    String byTables =
+        tables
+            .obstacle(Tables.Use.LISTING)
+            .map(why -> "Troupe reads tags from a source's tables, but " + why + ". ")
+            .orElse("");
+    if (source.tags().isEmpty()) {
       throw new Refusal(
-          "the source cannot list its tags: name all of them with --tag (CopySource.withTags), or"
-              + " say that there are none with --no-tags");
+          "the source cannot list its tags. "
+              + byTables
+              + "Without the tables, name all tags with --tag (CopySource.withTags), or say that"
+              + " there are none with --no-tags");
+    } else if (index.missesNamedTags()) {
+      throw new Refusal(
+          "the source has no query by tag, so its events would lose the named tags. "
+              + byTables
+              + "To give up the tags, name none, and add --no-tags");
     }
     return index;
   }

@@ -128,6 +128,15 @@ final class QueryIndex {
     } while (page.size() == IDS_IN_PAGE);
   }
 
+  boolean missesNamedTags() {
+    return !tags().isEmpty()
+        && query(CurrentEventsByTagQuery.class).isEmpty()
+        && source
+            .stateStore()
+            .filter(id -> OtherPlugins.stateStore(system, id) instanceof DurableStateStoreQuery)
+            .isEmpty();
+  }
+
   private List<String> tags() {
     return source.tags().orElse(Set.of()).stream().filter(tag -> !tag.isEmpty()).sorted().toList();
   }

@@ -103,6 +103,11 @@ public record SourceIndex(CopySource source, Tables tables, QueryIndex queries) 
         && has(PluginKind.STATES) == source.stateStore().isPresent();
   }
 
+  /** Returns whether tags are named, and neither a table nor a query gives them for any plugin. */
+  public boolean missesNamedTags() {
+    return source.journal().isPresent() && !has(PluginKind.JOURNAL) && queries.missesNamedTags();
+  }
+
   /**
    * Returns whether an id that is not listed may be read all the same. A read journal that was
    * given as an object may show a part of its journal on purpose.

@@ -155,24 +155,11 @@ public final class Tables implements AutoCloseable {
     return all(R2dbcEventTable.class).stream().findFirst().flatMap(R2dbcEventTable::sliceOffsets);
   }
 
-  /** Returns why not all plugins can be used by their tables. */
+  /** Returns why not all plugins can be used by their tables, to follow "needs the tables, but". */
   public Optional<String> obstacle(Use use) {
     return Stream.of(PluginKind.values())
         .flatMap(kind -> idsOf(kind).stream())
-        .flatMap(id -> obstacle(id, use).map(why -> "of " + id + ", " + why).stream())
-        .findFirst();
-  }
-
-  /** Returns a warning if the kind or the settings of a plugin rule out {@link #changeLogs}. */
-  public Optional<String> warningWithoutTriggers() {
-    return Stream.of(PluginKind.values())
-        .flatMap(kind -> idsOf(kind).stream())
-        .flatMap(id ->
-            obstacle(id, Use.WRITING)
-                .map(why ->
-                    "the migration has no triggers and no fence, as Troupe cannot write the tables of %s itself: %s"
-                        .formatted(id, why))
-                .stream())
+        .flatMap(id -> obstacle(id, use).map(why -> "it cannot use those of " + id + ", as " + why).stream())
         .findFirst();
   }
 
