@@ -1,4 +1,5 @@
 package io.troupe.sharding.jvm;
+import java.util.concurrent.CountDownLatch;
 
 import static io.troupe.testkit.multijvm.Waiting.get;
 
@@ -25,7 +26,7 @@ import org.apache.pekko.pattern.PromiseActorRef;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Promise;
 
-/** The programs of {@link StrictJvmTest}. Each prints its result or its failure, and exits. */
+/** The programs that the tests of this package start. Each prints its result or its failure, and exits. */
 final class Programs {
   private Programs() {}
 
@@ -46,6 +47,7 @@ final class Programs {
     try {
       switch (arguments[0]) {
         case "store" -> store(config, directory);
+        case "refused" -> awaitExitAfterRefusal(config);
         case "pass-on" -> passOnRefusal();
         case "register" -> register(config);
         default -> throw new IllegalArgumentException(arguments[0]);
@@ -55,6 +57,14 @@ final class Programs {
       failure.printStackTrace();
     }
     Runtime.getRuntime().halt(0);
+  }
+
+  private static void awaitExitAfterRefusal(Config config) throws InterruptedException {
+    try {
+      ActorSystem.create(Behaviors.empty(), "bank", config);
+    } catch (RuntimeException _) {
+      new CountDownLatch(1).await(); // until Pekko's exit-jvm
+    }
   }
 
   /** A backup packs events, and so loads LZ4. */

@@ -480,6 +480,16 @@ class CopyFromPluginsTest {
   }
 
   @Test
+  void named_tags_that_no_query_gives_are_refused_with_the_reason() {
+    CopySource source = CopySource.empty().withJournal("mongodb").withIds(List.of("Document|b"));
+
+    assertThat(refusal(store.admin().copyFrom(source, _ -> {})))
+        .contains("cannot list its tags", "cannot use those of mongodb, as only the plugin knows");
+    assertThat(refusal(store.admin().copyFrom(source.withTags(Set.of("own")), _ -> {})))
+        .contains("would lose the named tags", "--no-tags");
+  }
+
+  @Test
   void an_event_that_the_source_stores_without_a_serializer_is_refused_with_the_remedy() {
     store.write("mongodb", "Document|a", 1, new Object());
     CopySource source = CopySource.empty().withJournal("mongodb").withTags(Set.of());
