@@ -1,10 +1,10 @@
 package io.troupe.actors;
-import io.troupe.actors.spi.FailedStart;
 
 import static java.util.Objects.requireNonNull;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.internal.node.Node;
+import io.troupe.actors.spi.FailedStart;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.time.Clock;

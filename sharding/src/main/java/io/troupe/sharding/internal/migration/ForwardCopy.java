@@ -1,5 +1,4 @@
 package io.troupe.sharding.internal.migration;
-import io.troupe.sharding.internal.migration.tables.Tables;
 
 import io.troupe.sharding.internal.base.PluginKind;
 import io.troupe.sharding.internal.migration.copy.Copies;
@@ -8,6 +7,7 @@ import io.troupe.sharding.internal.migration.copy.from.ChangedIds;
 import io.troupe.sharding.internal.migration.copy.store.StoreRecords;
 import io.troupe.sharding.internal.migration.tables.ChangeLog;
 import io.troupe.sharding.internal.migration.tables.ChangeLog.Change;
+import io.troupe.sharding.internal.migration.tables.Tables;
 import io.troupe.sharding.internal.node.job.Job;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import java.io.IOException;
@@ -84,7 +84,9 @@ final class ForwardCopy {
       database
           .tables()
           .obstacle(Tables.Use.WRITING)
-          .map("the migration has no triggers and no fence. Troupe needs the tables for these, but "::concat)
+          .map(
+              "the migration has no triggers and no fence. Troupe needs the tables for these, but "
+                  ::concat)
           .ifPresent(warnings::addFirst);
     }
     if (isWhole || !changed.isEmpty()) {

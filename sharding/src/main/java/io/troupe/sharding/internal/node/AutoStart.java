@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.node;
-import io.troupe.actors.spi.FailedStart;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.FailedStart;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.base.StoreSettings;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;

@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.switching;
-import io.troupe.actors.spi.FailedStart;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.FailedStart;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.pekko.PekkoFeature;

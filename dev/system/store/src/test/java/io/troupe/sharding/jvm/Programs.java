@@ -1,5 +1,4 @@
 package io.troupe.sharding.jvm;
-import java.util.concurrent.CountDownLatch;
 
 import static io.troupe.testkit.multijvm.Waiting.get;
 
@@ -16,6 +15,7 @@ import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.base.pekko.PekkoAsks;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -26,7 +26,10 @@ import org.apache.pekko.pattern.PromiseActorRef;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Promise;
 
-/** The programs that the tests of this package start. Each prints its result or its failure, and exits. */
+/**
+ * The programs that the tests of this package start. Each prints its result or its failure, and
+ * exits.
+ */
 final class Programs {
   private Programs() {}
 

@@ -1,8 +1,8 @@
 package io.troupe.management.internal.node;
-import io.troupe.actors.spi.FailedStart;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.actors.spi.FailedStart;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.management.internal.audit.AuditedRequests;
 import io.troupe.management.internal.routes.Store;

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.cluster.downing;
-import io.troupe.actors.spi.FailedStart;
 
+import io.troupe.actors.spi.FailedStart;
 import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ExtendedActorSystem;

@@ -159,7 +159,8 @@ public final class Tables implements AutoCloseable {
   public Optional<String> obstacle(Use use) {
     return Stream.of(PluginKind.values())
         .flatMap(kind -> idsOf(kind).stream())
-        .flatMap(id -> obstacle(id, use).map(why -> "it cannot use those of " + id + ", as " + why).stream())
+        .flatMap(id ->
+            obstacle(id, use).map(why -> "it cannot use those of " + id + ", as " + why).stream())
         .findFirst();
   }
 
