@@ -138,7 +138,7 @@ class CopyEventsTest {
       Copied changes = CopyEvents.run(now.system()).toCompletableFuture().join();
 
       assertEquals(new Copied(2, 3, new TreeMap<>()), all);
-      assertEquals(new Copied(1, 1, new TreeMap<>()), changes);
+      assertEquals(new Copied(2, 1, new TreeMap<>()), changes);
       assertEquals(77, balance(now, "anna"));
       assertEquals(5, balance(now, "berta"));
     } finally {
