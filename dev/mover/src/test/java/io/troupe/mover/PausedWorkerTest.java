@@ -55,6 +55,7 @@ class PausedWorkerTest {
               "another worker has copied",
               Duration.ofMinutes(3),
               () -> Optional.of(next.migration()).filter(now -> now.phase() == Phase.FOLLOWING));
+          next.start(); // the step goes on for a moment in that phase
           done(next.cutOver(Option.UNVERIFIED, Option.NO_FOLLOW));
 
           worker.resume();
