@@ -71,8 +71,8 @@ public enum KnownJournal {
     if (hidden.isPresent() && source.ids().isEmpty() && !source.leavesUnlistedIds()) {
       throw new IllegalArgumentException(
           hidden.get()
-              + ". Take their ids from the table of snapshots, and name them with `troupe copy"
-              + " --ids` (CopySource.withIds). If there are none, or they may stay behind, say"
+              + ". Take their ids from the table of snapshots, and name them with --ids in a"
+              + " copy job (CopySource.withIds). If there are none, or they may stay behind, say"
               + " --leave-unlisted-ids (CopySource.leavingUnlistedIds)");
     }
   }
