@@ -324,8 +324,8 @@ final class FoundingCheck {
             ring.rule().isByCommand()
                 ? "this node has found no store, and waits for one. If the cluster had a store,"
                     + " start its nodes with their volumes, or run `troupe backup restore"
-                    + " SOURCE`. To bootstrap a cluster, run `troupe migrate start` for the data"
-                    + " of a database, or `troupe init` for an empty store"
+                    + " SOURCE`. To bootstrap a cluster with an empty store, run `troupe init`;"
+                    + " with the data of a database, run `troupe migrate start`"
                 : "this node has found no store yet, and is none of the bootstrap nodes %s. Start these. If it is meant to be one of them, correct troupe.node-id or %s"
                     .formatted(ring.nodes(), RingSettings.KEY));
   }
